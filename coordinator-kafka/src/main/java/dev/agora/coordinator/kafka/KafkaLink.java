@@ -125,6 +125,9 @@ final class KafkaLink implements Link {
             throw CoordinatorException.passing(
                     "OFFSET_GONE", "what came next on " + e.partitions() + " is not kept any more: reading the newest");
         } catch (KafkaException | CompletionException e) {
+            if (e.getClass() == KafkaException.class) { // A damaged batch, at which each new link would fail again.
+                bookmark.forget(topic.partitions());
+            }
             throw errors.of("to read", e);
         } finally {
             if (isLeft) {

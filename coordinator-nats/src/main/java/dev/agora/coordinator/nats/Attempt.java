@@ -52,7 +52,7 @@ final class Attempt implements ErrorListener, ConnectionListener {
         return List.copyOf(failures);
     }
 
-    /** The server's last error text. */
+    /** The server's last error text that is not about a right. */
     @Nullable
     String serverError() {
         return serverError;
@@ -109,14 +109,13 @@ final class Attempt implements ErrorListener, ConnectionListener {
 
     @Override
     public void errorOccurred(Connection conn, String error) {
-        serverError = error;
         String lower = error.toLowerCase(Locale.ROOT);
-        if (lower.contains("permissions violation")) {
-            if (lower.contains("subscription")) {
-                subscribeRefused = error;
-            } else {
-                publishRefused = error;
-            }
+        if (!lower.contains("permissions violation")) {
+            serverError = error;
+        } else if (lower.contains("subscription")) {
+            subscribeRefused = error;
+        } else {
+            publishRefused = error;
         }
         LOG.debug("{}: the server says: {}", address, error);
     }

@@ -8,7 +8,6 @@ import dev.agora.spi.support.Link;
 import dev.agora.spi.support.Window;
 import io.nats.client.Connection;
 import io.nats.client.Dispatcher;
-import io.nats.client.Message;
 import io.nats.client.impl.Headers;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +59,7 @@ final class NatsLink implements Link {
         boolean answered = false;
         try {
             Dispatcher dispatcher = connection.createDispatcher(message -> {
-                if (!isProbe(message)) {
+                if (!message.hasHeaders() || !message.getHeaders().containsKey(PROBE)) {
                     arriving.offer(Payload.copyOf(message.getData()));
                 }
             });
@@ -77,10 +76,6 @@ final class NatsLink implements Link {
         if (!answered) {
             throw NatsErrors.ended(attempt, settings);
         }
-    }
-
-    private static boolean isProbe(Message message) {
-        return message.hasHeaders() && message.getHeaders().containsKey(PROBE);
     }
 
     @Override
@@ -106,7 +101,7 @@ final class NatsLink implements Link {
     public String tend() throws InterruptedException {
         underWay.await(settings.timeouts().probe());
         Thread.sleep(GATHER);
-        if (attempt.publishRefused() != null) {
+        if (attempt.publishRefused() != null && isConnected()) {
             underWay.answered(underWay.size(), complaint()); // Before the refusal is forgotten.
             askToPublish();
         }

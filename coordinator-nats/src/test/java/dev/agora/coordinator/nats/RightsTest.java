@@ -158,6 +158,27 @@ class RightsTest {
         }
     }
 
+    @Test
+    void blamesNoRightWhenTheServerDies() throws Exception {
+        try (NatsServer server = NatsServer.running(rights(Topic.NAME, Topic.NAME))) {
+            Nodes.Node node = nodes.started(login(server));
+            server.reload(rights("other", Topic.NAME));
+            await().atMost(Nodes.PATIENCE).until(() -> {
+                var _ = Nodes.publish(node.coordinator(), "refused");
+                return node.coordinator().health() instanceof Degraded;
+            });
+            server.reload(rights(Topic.NAME, Topic.NAME));
+            Nodes.awaitHealth(node.coordinator(), Up.class);
+
+            server.kill();
+            server.start();
+
+            await().atMost(Nodes.PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(node.reporter().gaps()).anyMatch(gap -> gap.contains("it was closed")));
+        }
+    }
+
     private static String rights(String publish, String subscribe) {
         return "authorization { users: [ { user: agora, password: secret, permissions: { publish: \"" + publish
                 + "\", subscribe: \"" + subscribe + "\" } } ] }";

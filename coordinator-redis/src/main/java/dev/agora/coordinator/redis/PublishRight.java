@@ -30,10 +30,14 @@ record PublishRight(String step) implements ProtocolKeyword {
             CommandArgs<String, Payload> nothing =
                     new CommandArgs<>(CODEC).addKey(topic).addValue(Payload.EMPTY);
             server.dispatch(new PublishRight("PUBLISH"), new StatusOutput<>(CODEC), nothing);
-            return true;
+        } catch (RedisCommandExecutionException refused) {
+            if (!String.valueOf(refused.getMessage()).startsWith("OOM")) {
+                throw refused; // A full server checks the right first. It queues nothing, but still publishes.
+            }
         } finally {
             server.dispatch(new PublishRight("DISCARD"), new StatusOutput<>(CODEC));
         }
+        return true;
     }
 
     @Override

@@ -263,6 +263,17 @@ class RedisOutageTest {
         assertThat(node.received()).contains("found");
     }
 
+    @Test
+    void connectsToAServerWhoseMemoryIsFull() {
+        try (RedisProcess full = RedisProcess.start("--maxmemory", "1");
+                TestNode one = TestNode.started(1, provider, quick("url", full.url()));
+                TestNode two = TestNode.started(2, provider, quick("url", full.url()))) {
+            assertThat(full.command("SET key value")).startsWith("-OOM");
+
+            two.awaitHears(one, "needs no memory");
+        }
+    }
+
     private TestNode node(int id, String url) {
         return opened(TestNode.started(id, provider, quick("url", url)));
     }
