@@ -129,6 +129,12 @@ public final class Bodies {
         throw new IOException("message " + digest + " did not reach a majority of the voters: try again");
     }
 
+    /** As {@link #takeFile}, with the file of any replica. */
+    public Optional<NewMessage> takeFromCluster(LargeBlob blob) throws IOException {
+        Optional<Path> file = blobs.find(blob);
+        return file.isPresent() ? takeFile(file.get(), blob.blob(), false) : Optional.empty();
+    }
+
     private static boolean copiesSound(Path file, Path copy, BlobId digest, boolean isOwn) throws IOException {
         try {
             if (isOwn) {

@@ -30,10 +30,13 @@ record AddressOwners(Store cluster, Progress progress) {
         }
         boolean isOfFormerOwner = isOlder(here, cluster, sinceHere);
         if (isOfFormerOwner) {
+            String remedy = here.address().equals(account.address())
+                    ? "save the older one's by 'agora export', delete that account"
+                    : "remove that alias of " + here.address();
             progress.leftOut(
                     "account " + account.address(),
-                    "it is new there, and here its address belongs to an older account; to get its mail,"
-                            + " delete that account or its alias, and import the directory again");
+                    "it is new there, and here its address belongs to an older account; to get its mail, have the MTA hold its queue, "
+                            + remedy + ", and import the directory again");
         }
         return !isOfFormerOwner;
     }

@@ -21,6 +21,7 @@ import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.row.BlockChange;
 import dev.agora.core.store.row.Flags;
+import dev.agora.core.store.row.LargeBlob;
 import dev.agora.core.store.row.MailboxName;
 import dev.agora.core.store.row.MailboxTree;
 import dev.agora.core.store.row.StoredAccount;
@@ -71,6 +72,7 @@ public final class DirectoryImport {
     private boolean isAsked;
     private boolean takesAnyAge;
     private boolean isOwnCopy;
+    private Deferral deferral = _ -> {};
 
     /** Imports into a cluster; {@code progress} hears of each message. */
     public DirectoryImport(MessageImport.Target into, Progress progress) {
@@ -100,6 +102,18 @@ public final class DirectoryImport {
     /** Also takes a directory so old that the cluster cannot tell what is new in it. Deleted accounts and mail then come back. */
     public DirectoryImport ofAnyAge() {
         takesAnyAge = true;
+        return this;
+    }
+
+    /** Turns on and off that the cluster defers mail for unknown addresses. */
+    public interface Deferral {
+        /** Blocks until that is committed. */
+        void set(boolean isOn) throws IOException;
+    }
+
+    /** Has unknown addresses deferred until all accounts are made, by this run or a later one. */
+    public DirectoryImport deferring(Deferral by) {
+        deferral = by;
         return this;
     }
 
@@ -158,7 +172,9 @@ public final class DirectoryImport {
         Position sinceHere = own.map(history -> cluster.store().read(reads -> reads.parting(history, common)))
                 .orElse(Position.NONE);
         // All accounts come before any mail, which may take hours: meanwhile their new mail would bounce.
+        deferral.set(true);
         Collection<Taken> taken = importAccounts(source, store, since, sinceHere);
+        deferral.set(false);
         boolean mayReplace = own.isEmpty() && cluster.store().read(MailReads::hasDeletedAccounts);
         try (Appends appends = new Appends(cluster, counts)) {
             for (Taken ids : taken) {
@@ -462,8 +478,12 @@ public final class DirectoryImport {
         if (inline.isPresent()) {
             return Optional.of(Bodies.take(blob, inline.get()));
         }
-        return cluster.bodies()
+        Optional<NewMessage> own = cluster.bodies()
                 .takeFile(origin.replica.folder().resolve(BlobFiles.relativePath(blob)), blob, isOwnCopy);
+        // The majority that had the file need not be the one that had the entry.
+        Optional<LargeBlob> lacking =
+                own.isPresent() ? Optional.empty() : origin.store.read(reads -> reads.largeBlob(blob));
+        return lacking.isPresent() ? cluster.bodies().takeFromCluster(lacking.get()) : own;
     }
 
     private OperationResult write(Command command) throws IOException {

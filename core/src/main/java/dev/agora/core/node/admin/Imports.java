@@ -134,8 +134,8 @@ final class Imports implements AutoCloseable {
     }
 
     private Optional<String> failure(Exception failed) {
-        String reason = failed.getMessage() + "; it is tried again until the folder is moved out of "
-                + data.resolve(SetAside.ASIDE);
+        String reason = failed.getMessage() + "; it is tried again. Keep the folders in " + data.resolve(SetAside.ASIDE)
+                + ": they may hold the only copy of some mail";
         if (!reason.equals(told)) {
             told = reason;
             log.warn("what was set aside is not imported yet, so unknown addresses are deferred: {}", reason);
@@ -228,7 +228,7 @@ final class Imports implements AutoCloseable {
     /** Remembers in the cluster whose backups it is being given, so that an interrupted restore goes on. */
     private void note(UnaryOperator<Stream<String>> change) throws IOException {
         if (!isNoted(change)) {
-            throw new IOException("the cluster takes no changes now: run the restore again");
+            throw new IOException("the cluster takes no changes now: run the command again");
         }
     }
 
@@ -282,8 +282,9 @@ final class Imports implements AutoCloseable {
                             + " is not a directory that the node may write to; copy it below data.path, and give it to the node's user");
         }
         try {
-            DirectoryImport work = asked(new Told(client)).ofAnyAge();
-            String summary = run(work, UnusedReplica.of(Path.of(folder)));
+            UnusedReplica replica = UnusedReplica.of(Path.of(folder));
+            DirectoryImport work = ofDirectory(replica.cluster(), new Told(client));
+            String summary = run(work, replica);
             return JsonNodeFactory.instance
                     .objectNode()
                     .put("directory", folder)
@@ -292,6 +293,15 @@ final class Imports implements AutoCloseable {
         } catch (IOException | UncheckedIOException | UnavailableException failed) {
             throw new AdminException(String.valueOf(failed.getMessage()), failed);
         }
+    }
+
+    /** Such an import of a directory of that cluster. */
+    DirectoryImport ofDirectory(ClusterId cluster, Progress progress) {
+        String own = MERGE + "directory of " + cluster;
+        return asked(progress)
+                .ofAnyAge()
+                .deferring(isOn -> note(
+                        jobs -> isOn ? Stream.concat(jobs, Stream.of(own)) : jobs.filter(job -> !job.equals(own))));
     }
 
     @Override

@@ -178,7 +178,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
     private Optional<String> restore() {
         return Optional.of(
                         "the restore of a backup has not ended, so mail for unknown addresses is deferred. If it was"
-                                + " interrupted, run 'agora restore DIR' again, with --merge if it had that, or give it up with 'agora restore --abandon'")
+                                + " interrupted, run 'agora restore DIR' again, with --merge if it had that, or 'agora import DIR' if it was that; or give it up with 'agora restore --abandon'")
                 .filter(_ -> signs.isRestoring.getAsBoolean());
     }
 

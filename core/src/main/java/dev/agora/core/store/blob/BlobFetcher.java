@@ -339,7 +339,7 @@ final class BlobFetcher {
             return false;
         }
         log.warn("blob {} is damaged here; another node is asked for it. Look at this node's disk", blob.blob());
-        boolean isMended = fetchForReader(new MissingBlob(blob));
+        boolean isMended = fetchOnce(blob);
         if (!isMended && !Thread.currentThread().isInterrupted()) {
             asked.put(blob.blob(), true);
             log.error("no node gave a sound copy; if none comes, put {} back from a backup", files.path(blob.blob()));
@@ -359,6 +359,11 @@ final class BlobFetcher {
     /** Fetches a blob from one node, whether this replica names it or not. Blocks; returns whether it is here now. */
     boolean fetchFrom(NodeId holder, LargeBlob blob) throws IOException {
         return download(new MissingBlob(blob), holder, chunk -> calls.read(holder, chunk));
+    }
+
+    /** The same from any replica. */
+    boolean fetchOnce(LargeBlob blob) {
+        return fetchForReader(new MissingBlob(blob));
     }
 
     private List<NodeId> holders() {

@@ -130,6 +130,12 @@ public final class Blobs implements BlobListener, AutoCloseable {
         }
     }
 
+    /** The file of a blob that the store may not name, fetched if need be; empty when no replica gives it. Unless it is named soon, it is swept. */
+    public Optional<Path> find(LargeBlob blob) {
+        boolean isHere = files.has(blob.blob(), blob.octets()) && !files.isDamaged(blob.blob());
+        return isHere || fetcher.fetchOnce(blob) ? Optional.of(files.path(blob.blob())) : Optional.empty();
+    }
+
     /** Gives a blob's file a second name without reading it; waits a while for a blob that is missing here, false when it does not come. */
     public boolean link(LargeBlob blob, Path name) throws IOException {
         boolean isHere = files.has(blob.blob(), blob.octets()) || obtain(blob);

@@ -59,4 +59,22 @@ final class BadSectorImportTest {
             assertThat(told).containsPattern("4[0-9] messages stored").containsPattern("[1-9] left out");
         }
     }
+
+    @Test
+    void takesALackingFileFromTheCluster(@TempDir Path home) throws IOException {
+        try (SingleNodeMail old = new SingleNodeMail(home.resolve("old"))) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            old.deliver(ANN, "x".repeat(100_000));
+        }
+        Files.move(
+                home.resolve("old/blobs"),
+                Files.createDirectories(home.resolve("kept")).resolve("blobs"));
+
+        try (SingleNodeMail kept = new SingleNodeMail(home.resolve("kept"))) {
+            UnusedReplica old = new UnusedReplica(home.resolve("old"), new ClusterId(1, 2), Optional.empty());
+            String told = new DirectoryImport(kept.importTarget(), Progress.NONE).run(old, Optional.empty());
+
+            assertThat(told).contains("1 messages stored");
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package dev.agora.core.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.admin.AdminServer;
 import dev.agora.core.admin.AdminServers;
@@ -17,6 +18,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.node.CommandLine;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ScramLogins;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -273,6 +276,29 @@ class UnfinishedRestoreIT {
         };
 
         assertThat(imports.merge(backup, FORMER, deleting)).contains("2 messages stored");
+    }
+
+    @Test
+    void defersUnknownAddressesUntilTheImportOfADirectoryHasMadeAllAccounts() throws IOException {
+        node.write(new Command.CreateAccount(BOB, "hash"));
+        UnusedReplica old = new UnusedReplica(backupOfAnn(), FORMER, Optional.empty());
+        Progress ended = new Progress() {
+            @Override
+            public void done(int stored, int present) {
+                throw new CancellationException("the operator has ended the command");
+            }
+
+            @Override
+            public void leftOut(String source, String reason) {}
+        };
+
+        assertThatThrownBy(() -> imports.ofDirectory(FORMER, ended).run(old, Optional.empty()))
+                .isInstanceOf(CancellationException.class);
+        assertThat(node.delivery.resolve(ANN)).isInstanceOf(Resolution.Unavailable.class);
+
+        var _ = imports.ofDirectory(FORMER, Progress.NONE).run(old, Optional.empty());
+        assertThat(node.delivery.resolve(ANN)).isInstanceOf(Resolution.Found.class);
+        assertThat(node.delivery.resolve("nobody@example.org")).isInstanceOf(Resolution.NoSuchUser.class);
     }
 
     private void setBobAside() throws IOException {

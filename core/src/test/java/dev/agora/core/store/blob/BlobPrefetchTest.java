@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node keeps in memory of the blobs that it gets before it joins. */
+/** Blobs that a node fetches before its store names them. */
 class BlobPrefetchTest {
     @Test
     void pinsNeitherWhatItFetchesNorWhatItFinds(@TempDir Path directory) throws Exception {
@@ -38,6 +38,27 @@ class BlobPrefetchTest {
             wire.stop();
             joiner.close();
             member.close();
+        }
+    }
+
+    @Test
+    void findsAFileThatNoStoreNamesOnAnotherNode(@TempDir Path directory) throws Exception {
+        InProcessNodes wire = new InProcessNodes();
+        Duration patience = Duration.ofSeconds(30);
+        BlobNode holder = new BlobNode(directory, wire, new NodeId(1), patience, patience);
+        BlobNode importer = new BlobNode(directory, wire, new NodeId(2), patience, patience);
+        wire.cut.add(new NodeId(3));
+        byte[] content = {1, 2, 3};
+        LargeBlob blob = new LargeBlob(BlobId.of(Sha256.of(content)), content.length);
+        try {
+            assertThat(importer.blobs.find(blob)).isEmpty();
+            holder.files.place(Files.write(directory.resolve("content"), content), blob.blob());
+
+            assertThat(importer.blobs.find(blob).orElseThrow()).hasBinaryContent(content);
+        } finally {
+            wire.stop();
+            importer.close();
+            holder.close();
         }
     }
 }
