@@ -312,6 +312,11 @@ public final class RaftNode implements AutoCloseable {
 
     /** Takes this node out of the group for good. Blocks. @throws IOException when the leader refuses or none answers within {@code limit} */
     public void leave(Duration limit) throws IOException, InterruptedException {
+        if (directory.loss().isImportDue()) {
+            throw new IOException(
+                    "what this node has set aside is not imported yet, and may be the only copy of some mail;"
+                            + " nothing was changed. Try again when 'agora cluster explain' no longer says so");
+        }
         driver.leaves(true);
         try {
             remove(directory.identity().node(), limit);

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -378,6 +379,15 @@ class RecoveryIT {
             cluster.isGossipLate = false;
 
             cluster.awaitEntries("one", "two", "three"); // No new entry comes that would show the gap.
+        }
+    }
+
+    @Test
+    void letsNoNodeLeaveBeforeItHasImportedWhatItSetAside() throws IOException {
+        try (TestCluster cluster = three()) {
+            directory(cluster, 3).loss().importWaits(Optional.of("it takes hours"));
+
+            assertThatThrownBy(() -> node(cluster, 3).node().leave(LONG)).hasMessageContaining("not imported yet");
         }
     }
 

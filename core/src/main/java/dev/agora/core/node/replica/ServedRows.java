@@ -68,7 +68,7 @@ public record ServedRows(
         if (own.lastApplied().index() > 0) {
             log.warn(
                     "this front end still has the mail of its earlier replica in {}, and erases none of it that users delete. Empty that"
-                            + " directory once 'agora cluster explain' finds nothing wrong on the other nodes",
+                            + " directory once 'agora cluster explain' finds nothing wrong on the other nodes, but keep each folder of aside/ that has no file 'imported'",
                     config.dataPath());
         }
         RemoteStore remote = closing.add(

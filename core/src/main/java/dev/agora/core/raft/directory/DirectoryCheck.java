@@ -19,6 +19,9 @@ public final class DirectoryCheck {
     /** What a new file system has of its own. */
     private static final String OF_THE_DISK = "lost+found";
 
+    /** Where an operator keeps earlier data, when the directory is a mount point and cannot be moved. */
+    private static final String OLD = "old";
+
     private static final int NAMES_SHOWN = 3;
 
     private DirectoryCheck() {}
@@ -100,14 +103,14 @@ public final class DirectoryCheck {
     private static void requireEmpty(Path path, List<Path> entries) throws IOException {
         List<String> foreign = entries.stream()
                 .map(DirectoryCheck::name)
-                .filter(name -> !name.equals(OF_THE_DISK))
+                .filter(name -> !name.equals(OF_THE_DISK) && !name.equals(OLD))
                 .sorted()
                 .toList();
         if (!foreign.isEmpty()) {
             String more = foreign.size() > NAMES_SHOWN ? " and " + (foreign.size() - NAMES_SHOWN) + " more" : "";
             throw new IOException("data.path " + path + " holds something else than a node's data ("
                     + String.join(", ", foreign.subList(0, Math.min(NAMES_SHOWN, foreign.size()))) + more
-                    + "); name an empty or a new directory by data.path");
+                    + "); name an empty or a new directory by data.path, or move all that into " + path.resolve(OLD));
         }
     }
 

@@ -34,7 +34,8 @@ public final class StrayData {
                     && !isLocked(sibling)) {
                 throw new IOException("the new data directory " + path + " would start empty, but " + sibling
                         + " holds the data of a cluster and no process uses it: if the node's address has changed, set data.path to "
-                        + sibling + " (or rename it); if this is a further node on this machine, set data.path to "
+                        + sibling + " (or rename it); if you have put it away, move it out of " + parent
+                        + "; if this is a further node on this machine, set data.path to "
                         + path);
             }
         }

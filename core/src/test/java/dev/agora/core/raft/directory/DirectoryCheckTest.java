@@ -27,6 +27,7 @@ class DirectoryCheckTest {
     void takesAnEmptyDirectoryANodesAndOneThatCanBeMade() throws IOException {
         Path mounted = Files.createDirectories(home.resolve("mounted"));
         Files.createDirectory(mounted.resolve("lost+found"));
+        Files.createDirectories(mounted.resolve("old/store"));
         Path used = home.resolve("used");
         DataDirectory.open(used, Optional.empty(), new NodeId(1), RandomSource.secure())
                 .close();
