@@ -177,6 +177,7 @@ final class GroupKeeper {
             return reply(JoinAnswer.Kind.REFUSED, outdated.get());
         }
         if (!request.getReady()
+                && request.getApplied() <= 0
                 && identity.founding().isPresent()
                 && identity.founding().get().includes(joiner)) {
             return JoinAnswer.newBuilder()
