@@ -19,7 +19,6 @@ import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.log.ReplicatedLog;
-import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.raft.recovery.Resolution;
@@ -34,10 +33,12 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,8 +51,6 @@ final class NodeDriver implements Joining.Hears {
     private static final Logger log = LoggerFactory.getLogger(NodeDriver.class);
     /** Beats from one comparison with the other replicas to the next while all is well. */
     private static final int SETTLED_BEATS = 3;
-    /** Beats for which nothing but a new epoch must help before one is begun: a disk may be mounted late. {@link Standings} must forget an old answer sooner. */
-    private static final int EPOCH_BEATS = 5;
 
     private final RaftConfig settings;
     private final DataDirectory directory;
@@ -61,15 +60,15 @@ final class NodeDriver implements Joining.Hears {
     private final RatisLog ratis;
     private final RatisGroup group;
     private final Replica replica;
+    private final Fallback fallback;
     private final Standings standings;
+    private final EpochBrake brake;
     private final Joining joining;
     private final DamagedReplica damaged;
     private final Arrival arrival;
     private final ServingReplica serving;
     private final FormationDriver formation;
-    private final Ticker ticker;
     private final WallClock clock;
-    private final long startNanos;
     private final CompletableFuture<String> restart = new CompletableFuture<>();
     private final OtherReplicas replicas;
     private final Repeats openFailures = new Repeats(Duration.ofMinutes(1));
@@ -79,8 +78,7 @@ final class NodeDriver implements Joining.Hears {
     private volatile String warning = "";
     private long describedIndex;
     private int beats;
-
-    private int epochBeats;
+    private boolean isTakingBack;
 
     NodeDriver(RaftConfig settings, DataDirectory directory, Membership membership, NodeRpc rpc, Parts parts) {
         this.settings = settings;
@@ -91,12 +89,13 @@ final class NodeDriver implements Joining.Hears {
         this.ratis = parts.replica().log();
         this.group = parts.replica().group();
         this.serving = parts.serving();
-        this.ticker = parts.sources().ticker();
+        Ticker ticker = parts.sources().ticker();
         this.clock = parts.sources().clock();
-        this.startNanos = ticker.nanos();
         this.replica = new Replica(directory, settings.replica() == ReplicaKind.VOTER, applier, parts.replica());
+        this.fallback = new Fallback(directory, replica);
         this.standings = new Standings(
                 replica,
+                fallback,
                 applier,
                 parts.replica().mark(),
                 directory,
@@ -108,6 +107,7 @@ final class NodeDriver implements Joining.Hears {
                 membership, parts.reads(), parts.readiness(), lane, ticker, settings.electionTimeout(), parts.copy());
         this.formation = new FormationDriver(
                 directory, settings, rpc, lane, parts.sources().random(), this::founds);
+        this.brake = new EpochBrake(standings, formation);
     }
 
     /** The lane, the state that the log builds, the replica's parts, a copy that comes, confirmed reads, a front end's replica, where readiness is told, and what time and randomness come from. */
@@ -184,18 +184,22 @@ final class NodeDriver implements Joining.Hears {
             return;
         }
         replica.needsRestart().ifPresent(restart::complete);
-        if (restart.isDone()) {
+        if (restart.isDone() || isTakingBack) {
             return;
         }
         describe();
         MembershipView view = membership.view();
-        directory.identity().cluster().ifPresent(cluster -> publish(cluster, view));
-        if (directory.identity().replica().isEmpty()) {
-            joinOrForm(view);
+        directory.identity().cluster().ifPresent(cluster -> OtherReplicas.publish(cluster, view));
+        fallback.update(standings.recent());
+        Optional<Resolution> ofFallback = fallback.resolution(standings.recent());
+        if (ofFallback.isPresent() || directory.identity().replica().isEmpty()) {
+            standings.ask(view, () -> {});
+            brake.count(ofFallback.orElseGet(Resolution.Use::new));
+            ofFallback.ifPresentOrElse(this::carryOut, () -> joinOrForm(view));
             return;
         }
         boolean isSettled = replica.isRunning()
-                && epochBeats == 0
+                && !brake.isCounting()
                 && ratis.status().leader().isPresent()
                 && damaged.damage().isEmpty()
                 && ratis.divergence().isEmpty();
@@ -216,26 +220,23 @@ final class NodeDriver implements Joining.Hears {
     }
 
     private void decide(MembershipView view, boolean isBeat) {
+        List<Resolver.Heard> others = standings.recent();
         Resolution resolution = ratis.divergence()
                 .map(this::withoutReplica)
                 .or(damaged::resolution)
-                .orElseGet(() -> Resolver.decide(
-                        replica.standing(), applier.lastApplied().index(), replica.nextVoters(), standings.recent()));
+                .orElseGet(() -> fallback.chosenOr(
+                        Resolver.decide(
+                                replica.standing(), applier.lastApplied().index(), replica.nextVoters(), others),
+                        others));
         if (isBeat) {
-            epochBeats = resolution instanceof Resolution.BeginEpoch ? epochBeats + 1 : 0;
+            brake.count(resolution);
         }
-        switch (resolution) {
-            case Resolution.Use _ -> warning = "";
-            case Resolution.Wait(String reason) -> abstains(reason);
-            case Resolution.SetAside(ClusterId cluster, String reason) -> setAside(cluster, replica.withFlaw(reason));
-            case Resolution.BeginEpoch(long epoch, String reason) -> beginEpoch(epoch, reason);
-            case Resolution.TwoClusters(Standing other) -> tellOfTwoClusters(other);
-        }
+        carryOut(resolution);
         if (restart.isDone()) {
             return; // The node closes: a replica that is opened now would be left half open.
         }
         boolean isUsed = resolution instanceof Resolution.Use || resolution instanceof Resolution.TwoClusters;
-        if (replica.isRunning() || (isUsed && !awaitsFirstAnswer() && open())) {
+        if (replica.isRunning() || (isUsed && !standings.holdsBackLoneVoter() && open())) {
             keep(view)
                     .filter(_ -> !(resolution instanceof Resolution.BeginEpoch))
                     .ifPresent(this::waits);
@@ -249,12 +250,14 @@ final class NodeDriver implements Joining.Hears {
         }
     }
 
-    /** A lone voter needs nobody's vote. But its disk may have gone back to a time before the cluster grew, which only the others can tell. */
-    private boolean awaitsFirstAnswer() {
-        long patience = EPOCH_BEATS * settings.heartbeat().toNanos();
-        return replica.standing().isLoneVoter()
-                && standings.isFirstAnswerDue()
-                && ticker.nanos() - startNanos < patience;
+    private void carryOut(Resolution resolution) {
+        switch (resolution) {
+            case Resolution.Use _ -> warning = "";
+            case Resolution.Wait(String reason) -> abstains(reason);
+            case Resolution.SetAside(ClusterId cluster, String reason) -> setAside(cluster, replica.withFlaw(reason));
+            case Resolution.BeginEpoch(long epoch, String reason) -> beginEpoch(epoch, reason);
+            case Resolution.TwoClusters(Standing other) -> tellOfTwoClusters(other);
+        }
     }
 
     private Resolution withoutReplica(String reason) {
@@ -286,7 +289,7 @@ final class NodeDriver implements Joining.Hears {
     }
 
     private void abstains(String reason) {
-        if (!replica.isRunning()) {
+        if (!replica.isRunning() || fallback.standing().isPresent()) {
             String wait = standings.isFirstAnswerDue() ? "compares its replica with those of the other nodes" : reason;
             waits(replica.doubt()
                     .map(doubt -> wait + " (in doubt: " + doubt + ")")
@@ -299,8 +302,12 @@ final class NodeDriver implements Joining.Hears {
      * replica's own threads, and one that has just failed may wait for it.
      */
     private void setAside(ClusterId cluster, String reason) {
+        Instant now = clock.instant();
+        if (damaged.damage().isEmpty()) {
+            fallback.keep(SetAside.folder(now), standings.recent());
+        }
         try {
-            SetAside.order(directory.path(), cluster, reason, clock);
+            SetAside.order(directory.path(), cluster, reason, () -> now);
         } catch (IOException failure) {
             waits("cannot set its replica aside (" + reason + "), it is tried again: " + failure.getMessage());
             return;
@@ -311,31 +318,33 @@ final class NodeDriver implements Joining.Hears {
     }
 
     private void beginEpoch(long epoch, String reason) {
-        // A copy of the directory may be from before the cluster grew.
-        MembershipView view = membership.view();
-        Standing self = replica.standing();
-        if (self.stage().isLed() && warning.isEmpty()) {
+        if (standings.own().stage().isLed() && warning.isEmpty()) {
             warning = reason + "; both take mail until this node has checked its store and begun a new epoch";
             log.warn("{}", warning);
         }
-        Optional<String> unmet = standings
-                .silentAhead(view)
-                .map(node -> "node " + node)
-                .or(() -> self.voters().size() > 1 || self.stage().isLed() ? Optional.empty() : formation.unmet(view));
-        if (unmet.isPresent()) {
-            waits("waits for " + unmet.get()
-                    + ", which may have newer data; go on without it by 'agora cluster recover'");
-            epochBeats = 0;
+        Optional<String> obstacle = brake.obstacle(membership.view(), reason, fallback.isChosen());
+        if (fallback.standing().isPresent()) {
+            obstacle.ifPresentOrElse(this::waits, () -> takeBack(OptionalLong.empty(), reason));
             return;
         }
-        if (epochBeats < EPOCH_BEATS || standings.isFirstAnswerDue()) {
-            waits("goes on from its own data in " + Math.max(1, EPOCH_BEATS - epochBeats) + " heartbeats: " + reason);
-            return;
-        }
-        damaged.objectionToEpoch().ifPresentOrElse(this::waits, () -> {
+        Supplier<Optional<String>> ofStore = fallback.isChosen() ? damaged::unfitness : damaged::objectionToEpoch;
+        obstacle.or(ofStore).ifPresentOrElse(this::waits, () -> {
             log.warn("the cluster goes on from the data of this node: {}", reason);
-            beginEpoch(epoch);
+            beginEpoch(standings.aboveSuccessors(epoch));
         });
+    }
+
+    /** The node starts again a heartbeat later, so that an operator gets the answer. */
+    private boolean takeBack(OptionalLong chosenEpoch, String reason) {
+        try {
+            fallback.orderBack(chosenEpoch, reason, clock);
+        } catch (IOException failure) {
+            waits("cannot take back the replica that it has set aside: " + failure.getMessage());
+            return false;
+        }
+        isTakingBack = true;
+        var _ = lane.after(settings.heartbeat(), () -> restart.complete(reason));
+        return true;
     }
 
     /** Why an operator cannot choose this replica now. */
@@ -346,6 +355,9 @@ final class NodeDriver implements Joining.Hears {
     /** Goes on from this replica alone. Returns whether that was possible; the reason is logged. */
     boolean beginEpoch(long epoch) {
         lane.requireOwner();
+        if (fallback.standing().isPresent()) {
+            return takeBack(OptionalLong.of(epoch), "an operator chose it");
+        }
         try {
             replica.beginEpoch(epoch, clock.instant());
         } catch (IOException | RuntimeException failure) {
@@ -355,17 +367,10 @@ final class NodeDriver implements Joining.Hears {
         return open();
     }
 
-    long highestEpoch() {
-        return Math.max(directory.identity().epoch(), standings.highestEpoch());
-    }
-
-    /** What the nodes in sight say of their replicas, this one first. */
-    List<Standing> standings() {
+    /** What the nodes say of their replicas. */
+    Standings standings() {
         lane.requireOwner();
-        return Stream.concat(
-                        Stream.of(replica.standing()),
-                        standings.recent().stream().map(Resolver.Heard::standing))
-                .toList();
+        return standings;
     }
 
     /** Gives up this node's replica for another cluster's, because an operator chose that one. */
@@ -389,7 +394,7 @@ final class NodeDriver implements Joining.Hears {
         } else if (!others.isEmpty()) {
             directory.loss().noReplica(directory.identity().cluster().isPresent());
             Member asked = replicas.next(others);
-            asked.metadata().cluster().ifPresent(cluster -> publish(cluster, view));
+            asked.metadata().cluster().ifPresent(cluster -> OtherReplicas.publish(cluster, view));
             joining.prepareAndAsk(asked.id());
         } else if (directory.identity().cluster().isPresent()) {
             waits("waits for a member of cluster "
@@ -400,13 +405,6 @@ final class NodeDriver implements Joining.Hears {
         } else {
             waits("waits for a cluster to replicate");
         }
-    }
-
-    private static void publish(ClusterId cluster, MembershipView view) {
-        view.members().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
-                .forEach(member -> PeerNames.publish(
-                        cluster, member.id(), member.metadata().rpc()));
     }
 
     /** Looks after the replica in use; returns why this node takes no part, an empty text when it does, and nothing when that is not known. */
@@ -472,7 +470,7 @@ final class NodeDriver implements Joining.Hears {
         Identity identity = directory.identity();
         if (identity.cluster().isEmpty() && founding.includes(identity.founder())) {
             directory.change(empty -> empty.founded(founding));
-            publish(founding.cluster(), membership.view());
+            OtherReplicas.publish(founding.cluster(), membership.view());
             open();
         }
     }
@@ -485,7 +483,7 @@ final class NodeDriver implements Joining.Hears {
         if (identity.replica().isEmpty() && isOurs) {
             log.info("joins cluster {}, as node {} says", replicated.cluster(), says);
             directory.change(empty -> empty.joined(replicated));
-            publish(replicated.cluster(), membership.view());
+            OtherReplicas.publish(replicated.cluster(), membership.view());
             open();
         }
     }

@@ -6,6 +6,7 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.peer.PeerNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -52,5 +53,13 @@ final class OtherReplicas {
             log.warn("{}", ClusterFit.otherCluster(directory.path(), own.get(), member));
         }
         return false;
+    }
+
+    /** Tells Ratis the addresses of all replicas in sight. */
+    static void publish(ClusterId cluster, MembershipView view) {
+        view.members().stream()
+                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
+                .forEach(member -> PeerNames.publish(
+                        cluster, member.id(), member.metadata().rpc()));
     }
 }

@@ -48,11 +48,11 @@ public final class Recovery {
 
     /** What the nodes in sight say of their replicas, this node first. */
     public List<Standing> standings() {
-        return answers.of(driver::standings);
+        return answers.of(() -> driver.standings().all());
     }
 
     /**
-     * Lets the cluster go on from the replica of {@code chosen}. Blocks until that node has begun.
+     * Lets the cluster go on from the replica of {@code chosen}. Blocks until that node has begun, or starts again to take its {@link Fallback} back.
      *
      * @throws IOException when the choice makes no sense or a node refuses; the message says why and what was not changed. An {@link UnknownOutcomeException} when a node does not answer
      */
@@ -122,7 +122,7 @@ public final class Recovery {
     /** Returns why the order is refused; empty when it is carried out. */
     private String obey(NodeId chosen, ClusterId cluster) {
         lane.requireOwner();
-        Standing self = driver.standings().getFirst();
+        Standing self = driver.standings().own();
         Founder founder = self.founder();
         Optional<ClusterId> own = self.cluster();
         if (!founder.node().equals(chosen)) {
@@ -134,7 +134,8 @@ public final class Recovery {
         if (own.isEmpty() || !own.get().equals(cluster)) {
             return "it holds no data of cluster " + cluster;
         }
-        if (self.stage().isLed() && hasUndisputedLeader(cluster, driver.standings())) {
+        if (self.stage().isLed()
+                && hasUndisputedLeader(cluster, driver.standings().all())) {
             return "its cluster has a leader";
         }
         Optional<String> unfit = driver.unfitness();
@@ -142,6 +143,8 @@ public final class Recovery {
             return "it " + unfit.get();
         }
         // A replica gives way only to a higher epoch than its own.
-        return driver.beginEpoch(Standing.nextEpoch(driver.highestEpoch(), founder.node())) ? "" : "its log says why";
+        return driver.beginEpoch(Standing.nextEpoch(driver.standings().highestEpoch(), founder.node()))
+                ? ""
+                : "its log says why";
     }
 }

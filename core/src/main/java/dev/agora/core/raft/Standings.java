@@ -8,6 +8,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.directory.Records;
+import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.raft.recovery.Resolver;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +42,7 @@ final class Standings {
     private static final int FRESH_HEARTBEATS = 4;
 
     private final Replica replica;
+    private final Fallback fallback;
     private final LogApplier applier;
     private final LogMark mark;
     private final DataDirectory directory;
@@ -48,15 +51,23 @@ final class Standings {
     private final Ticker ticker;
     private final Duration heartbeat;
     private final Duration timeout;
+    private final long startNanos;
     private final Map<NodeId, Answer> answers = new HashMap<>();
     private final Set<NodeId> asked = new HashSet<>();
 
     private long highestEpoch;
 
-    private record Answer(Heard heard, long askedNanos, long atNanos) {}
+    private record Answer(Heard heard, Optional<Standing> successor, long askedNanos, long atNanos) {}
 
-    Standings(Replica replica, LogApplier applier, LogMark mark, DataDirectory directory, Surroundings around) {
+    Standings(
+            Replica replica,
+            Fallback fallback,
+            LogApplier applier,
+            LogMark mark,
+            DataDirectory directory,
+            Surroundings around) {
         this.replica = replica;
+        this.fallback = fallback;
         this.applier = applier;
         this.mark = mark;
         this.directory = directory;
@@ -65,6 +76,7 @@ final class Standings {
         this.ticker = around.ticker();
         this.heartbeat = around.heartbeat();
         this.timeout = around.timeout();
+        this.startNanos = ticker.nanos();
     }
 
     /** Calls between nodes, the lane, time, the interval at which others are asked, and how long an answer may take. */
@@ -82,11 +94,22 @@ final class Standings {
     }
 
     private StandingAnswer answer(StandingRequest request) {
-        if (!replica.knowsItsEnd()) {
+        if (fallback.standing().isEmpty() && !replica.knowsItsEnd()) {
             // An old copy on another node would pass for the longest log. Without an answer that node waits.
             throw new IllegalStateException("this node cannot read its log; look at the device under data.path");
         }
-        return answer(request, replica.standing());
+        return answer(request, own());
+    }
+
+    /** What this node says of itself: its replica, or its fallback while that is all it has. */
+    Standing own() {
+        return fallback.standing().orElseGet(replica::standing);
+    }
+
+    /** What the nodes in sight say, this one first. */
+    List<Standing> all() {
+        return Stream.concat(Stream.of(own()), recent().stream().map(Heard::standing))
+                .toList();
     }
 
     /** Safe for all threads. */
@@ -105,6 +128,7 @@ final class Standings {
                         .setData(request.getData())
                         .setBoot(Records.write(seen.boot()))
                         .setApplied(seen.applied())));
+        fallback.successor().map(StandingRecords::write).ifPresent(answer::setSuccessor);
         return answer.build();
     }
 
@@ -145,9 +169,12 @@ final class Standings {
                                     answer.getCommon(),
                                     answer.getForked(),
                                     answer.getDamaged()),
+                            answer.hasSuccessor()
+                                    ? Optional.of(StandingRecords.read(answer.getSuccessor()))
+                                    : Optional.empty(),
                             askedNanos,
                             ticker.nanos()));
-            if (answer.hasSeen() && !replica.isRunning()) {
+            if (answer.hasSeen() && !replica.isRunning() && directory.identity().replicating()) {
                 LogMark.Seen seen = new LogMark.Seen(
                         Records.boot(answer.getSeen().getBoot()),
                         answer.getSeen().getApplied());
@@ -159,14 +186,41 @@ final class Standings {
         }
     }
 
-    /** The highest epoch that another node has named since the start. */
+    /** The highest epoch that this node is in or has heard of. */
     long highestEpoch() {
-        return highestEpoch;
+        return successors()
+                .mapToLong(Standing::epoch)
+                .reduce(Math.max(highestEpoch, directory.identity().epoch()), Math::max);
+    }
+
+    /** The later epochs of this cluster for which a node in sight has a {@link Fallback}. */
+    private Stream<Standing> successors() {
+        var _ = recent();
+        Standing self = own();
+        return Stream.concat(
+                        Stream.of(fallback.successor()),
+                        answers.values().stream().map(Answer::successor))
+                .flatMap(Optional::stream)
+                .filter(later -> later.cluster().equals(self.cluster()) && later.epoch() > self.epoch());
+    }
+
+    /** Raises a new epoch above those, so that a lost disk which turns up gives way. */
+    long aboveSuccessors(long epoch) {
+        NodeId self = directory.identity().node();
+        return successors()
+                .mapToLong(later -> Standing.nextEpoch(later.epoch(), self))
+                .reduce(epoch, Math::max);
     }
 
     /** Whether nodes were asked and none has answered yet. */
     boolean isFirstAnswerDue() {
         return answers.isEmpty() && !asked.isEmpty();
+    }
+
+    /** A lone voter needs nobody's vote. But its disk may have gone back to a time before the cluster grew, which only the others can tell. */
+    boolean holdsBackLoneVoter() {
+        long patience = EpochBrake.BEATS * heartbeat.toNanos();
+        return replica.standing().isLoneVoter() && isFirstAnswerDue() && ticker.nanos() - startNanos < patience;
     }
 
     /** The leader of this replica's group, if it has answered and does not name this replica among its voters. One that was rolled back is passed over. */
@@ -186,14 +240,17 @@ final class Standings {
                 .findFirst();
     }
 
-    /** A replica that has not answered lately, though gossip says that it has applied more entries than this one holds. */
+    /** A replica that has not answered lately, though gossip says that it has applied more entries than this one holds, or it votes in a later epoch. */
     Optional<NodeId> silentAhead(MembershipView view) {
         var _ = recent();
-        long last = replica.standing().last().index();
-        return view.members().stream()
+        long last = own().last().index();
+        Stream<NodeId> longer = view.members().stream()
                 .filter(member ->
                         member.state() != MemberState.LEFT && member.metadata().appliedIndex() > last)
-                .map(Member::id)
+                .map(Member::id);
+        Stream<NodeId> later =
+                successors().flatMap(epoch -> epoch.voters().stream()).map(Founder::node);
+        return Stream.concat(longer, later)
                 .filter(node -> !node.equals(view.self().id()) && !answers.containsKey(node))
                 .findFirst();
     }

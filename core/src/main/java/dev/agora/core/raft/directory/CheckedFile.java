@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** A small file with a version byte before its content and a CRC-32C of both behind it, replaced as a whole and fsynced. */
-final class CheckedFile {
+public final class CheckedFile {
     private static final byte VERSION = 1;
     private static final int MAX_BYTES = 64 * 1024;
     private static final int FRAME_BYTES = 1 + Integer.BYTES;
@@ -18,7 +18,7 @@ final class CheckedFile {
     private CheckedFile() {}
 
     /** Reads the content. @throws IOException when the file is damaged or of a later version; the message ends with {@code remedy} */
-    static byte[] read(Path file, String remedy) throws IOException {
+    public static byte[] read(Path file, String remedy) throws IOException {
         long size = Files.size(file);
         if (size < FRAME_BYTES || size > MAX_BYTES) {
             throw corrupt(file, "its length is " + size, remedy, null);
@@ -40,7 +40,7 @@ final class CheckedFile {
     }
 
     /** Replaces the content; on disk when this returns, also when the thread is interrupted meanwhile. */
-    static void write(Path file, byte[] content) throws IOException {
+    public static void write(Path file, byte[] content) throws IOException {
         ByteBuffer bytes =
                 ByteBuffer.allocate(content.length + FRAME_BYTES).put(VERSION).put(content);
         DurableFiles.replace(

@@ -105,13 +105,33 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static void setAsideIfOrdered(Path path, RandomSource random, DataLoss loss) throws IOException {
-        Optional<SetAside.Order> order = SetAside.ordered(path);
-        if (order.isPresent()) {
-            order.get().carryOut();
+        Optional<SetAside.Order> given = SetAside.ordered(path);
+        if (given.isEmpty()) {
+            return;
+        }
+        SetAside.Order order = given.get();
+        if (order.folder().isPresent()) {
+            order.moveTo(order.folder().get());
             // A start that was killed here has left the new identity, and gives it another data id: that harms nobody.
-            write(path, read(path).renewed(order.get().cluster(), random.dataId()));
-            order.get().done();
-            loss.setAside(order.get().folder(), order.get().reason());
+            write(path, read(path).renewed(order.cluster(), random.dataId()));
+        }
+        if (order.back().isPresent()) {
+            takeBack(order, order.back().get());
+        } else {
+            loss.setAside(order.folder().orElseThrow(), order.record().getReason());
+        }
+        order.done();
+    }
+
+    private static void takeBack(SetAside.Order order, Path folder) throws IOException {
+        if (DurableFiles.exists(folder.resolve(IDENTITY))) { // Else a start was killed while it removed the folder.
+            Identity former = read(folder);
+            order.moveFrom(folder);
+            write(order.data(), former);
+        }
+        if (!DurableFiles.exists(folder.resolve(STORE))) {
+            DurableFiles.deleteTree(folder);
+            DurableFiles.syncParent(folder);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.agora.core.raft.directory;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.runtime.PosixProcess;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wireformat.raft.SetAsideRecord;
 import java.io.IOException;
@@ -41,12 +42,24 @@ public final class SetAside {
 
     /** Lets the next start set the replica aside and join {@code cluster} empty. On disk when this returns. */
     public static void order(Path data, ClusterId cluster, String reason, WallClock clock) throws IOException {
+        order(data, cluster, reason, clock, "");
+    }
+
+    /** The same, but the replica in the folder {@code back} then takes its place. */
+    public static void order(Path data, ClusterId cluster, String reason, WallClock clock, String back)
+            throws IOException {
         SetAsideRecord record = SetAsideRecord.newBuilder()
                 .setCluster(Records.write(cluster))
                 .setReason(reason)
-                .setFolder(STAMP.format(Instant.ofEpochMilli(clock.millis())))
+                .setFolder(folder(clock.instant()))
+                .setBack(back)
                 .build();
         CheckedFile.write(data.resolve(ORDER), record.toByteArray());
+    }
+
+    /** Name of the folder for an order of that time. */
+    public static String folder(Instant ordered) {
+        return STAMP.format(ordered);
     }
 
     /** Moves a damaged part of a data directory into a new folder there, and returns that folder. */
@@ -59,30 +72,52 @@ public final class SetAside {
     }
 
     /** An order that was given. */
-    record Order(Path data, ClusterId cluster, String reason, Path folder) {
+    record Order(Path data, SetAsideRecord record) {
+        ClusterId cluster() {
+            return Records.cluster(record.getCluster());
+        }
+
+        /** Where the replica goes; empty once it is there and another one comes back. */
+        Optional<Path> folder() {
+            return below(record.getFolder());
+        }
+
+        Optional<Path> back() {
+            return below(record.getBack());
+        }
+
+        private Optional<Path> below(String name) {
+            return name.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(data.resolve(ASIDE).resolve(name));
+        }
+
         /** Moves the replica; what was moved already stays. */
-        void carryOut() throws IOException {
+        void moveTo(Path folder) throws IOException {
             Files.createDirectories(folder);
             if (!DurableFiles.exists(folder.resolve(DataDirectory.IDENTITY))) {
                 DurableFiles.replace(
                         folder.resolve(DataDirectory.IDENTITY),
                         Files.readAllBytes(data.resolve(DataDirectory.IDENTITY)));
             }
-            for (String name : MOVED) {
-                Path from = data.resolve(name);
-                if (DurableFiles.exists(from) && !DurableFiles.exists(folder.resolve(name))) {
-                    Files.move(from, folder.resolve(name));
-                }
-            }
-            link(data.resolve(BLOBS), folder.resolve(BLOBS));
-            DurableFiles.sync(folder);
-            DurableFiles.sync(data);
+            move(data, folder);
             log.warn(
-                    "the replica in {} is set aside in {}, and the node joins cluster {} empty: {}",
+                    "the replica in {} is set aside in {}, and the node {}: {}",
                     data,
                     folder,
-                    cluster,
-                    reason);
+                    back().isPresent() ? "goes back to an earlier one" : "joins cluster " + cluster() + " empty",
+                    record.getReason());
+        }
+
+        /** Moves a replica back, all but its identity; what was moved already stays. */
+        void moveFrom(Path folder) throws IOException {
+            // Else a start after a kill would set aside what has come back.
+            CheckedFile.write(
+                    data.resolve(ORDER),
+                    record.toBuilder().clearFolder().build().toByteArray());
+            move(folder, data);
+            PosixProcess.syncFileSystem(data); // The new links of blobs, before the old ones go.
+            log.warn("the replica in {} is taken back", folder);
         }
 
         /** Forgets the order; to be called when the directory has its new identity. */
@@ -100,14 +135,21 @@ public final class SetAside {
         }
         try {
             SetAsideRecord record = SetAsideRecord.parseFrom(CheckedFile.read(file, "remove it and start again"));
-            return Optional.of(new Order(
-                    data,
-                    Records.cluster(record.getCluster()),
-                    record.getReason(),
-                    data.resolve(ASIDE).resolve(record.getFolder())));
+            return Optional.of(new Order(data, record));
         } catch (InvalidProtocolBufferException unreadable) {
             throw CheckedFile.corrupt(file, "it cannot be read", "remove it and start again", unreadable);
         }
+    }
+
+    private static void move(Path from, Path to) throws IOException {
+        for (String name : MOVED) {
+            if (DurableFiles.exists(from.resolve(name)) && !DurableFiles.exists(to.resolve(name))) {
+                Files.move(from.resolve(name), to.resolve(name));
+            }
+        }
+        link(from.resolve(BLOBS), to.resolve(BLOBS));
+        DurableFiles.sync(to);
+        DurableFiles.sync(from);
     }
 
     private static void link(Path from, Path to) throws IOException {

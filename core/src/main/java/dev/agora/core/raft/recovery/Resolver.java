@@ -72,6 +72,10 @@ public final class Resolver {
                     ? new Use()
                     : new Wait("waits for an answer of the leader of cluster " + cluster);
         }
+        if (self.holdsNothing()
+                && same.stream().anyMatch(heard -> heard.standing().stage() == Stage.LEADS)) {
+            return new SetAside(cluster, "it had begun to copy an epoch that has no leader, and another one has");
+        }
         return withoutLeader(self, next, others, same);
     }
 

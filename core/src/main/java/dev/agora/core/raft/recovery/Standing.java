@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param epoch the epoch of that cluster, see {@link #nextEpoch}
  * @param stage how far the replica is
  * @param last the last entry that the replica can show
- * @param voters the voters that its log names last
+ * @param voters the voters that its log names last; none for a copy that has only begun
  * @param contents what the replica holds, for an operator who has to choose
  */
 public record Standing(
@@ -43,9 +43,9 @@ public record Standing(
             .thenComparing(Standing::mayVote)
             .thenComparing(standing -> standing.founder.node());
 
-    /** Copies the list. */
+    /** Copies the list, or drops that of half a copy: the voters come with the first chunk of a snapshot, the data with the last. */
     public Standing {
-        voters = List.copyOf(voters);
+        voters = last.index() <= 0 && !voters.contains(founder) ? List.of() : List.copyOf(voters);
     }
 
     /** How far a replica is. */
@@ -142,6 +142,16 @@ public record Standing(
                 && (epoch & LONE) != 0
                 && epoch > other.epoch
                 && epoch >>> GENERATION_SHIFT == other.epoch >>> GENERATION_SHIFT;
+    }
+
+    /** Whether its epoch was begun beside or after that one. */
+    public boolean hasReachedGenerationOf(long other) {
+        return epoch >>> GENERATION_SHIFT >= other >>> GENERATION_SHIFT;
+    }
+
+    /** Whether it is empty, or has only begun to copy the data. */
+    public boolean holdsNothing() {
+        return voters.isEmpty() && last.index() <= 0;
     }
 
     /** Whether its log names no voter but itself. */

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -107,5 +109,40 @@ class DataDirectoryTest {
         Files.createDirectories(home.resolve(DataDirectory.STORE));
 
         assertThatThrownBy(this::open).hasMessageContaining("holds data but no identity");
+    }
+
+    @Test
+    void takesAReplicaBackAndKeepsThePresentOneThoughAStartBreaksOff() throws IOException {
+        ClusterId cluster = RANDOM.clusterId();
+        Identity before;
+        try (DataDirectory directory = open()) {
+            before = directory.change(empty -> empty.joined(new ClusterEpoch(cluster, 0)));
+        }
+        Files.writeString(home.resolve("store"), "old rows");
+        Files.writeString(home.resolve("raft"), "old log");
+        Path blob = Files.writeString(
+                Files.createDirectories(home.resolve("blobs/ab")).resolve("cd"), "body");
+        String old = SetAside.folder(Instant.EPOCH);
+        SetAside.order(home, cluster, "a test", () -> Instant.EPOCH);
+        open().close();
+        Files.writeString(home.resolve("store"), "new rows");
+        Instant later = Instant.EPOCH.plusSeconds(1);
+        String present = SetAside.folder(later);
+        SetAside.order(home, cluster, "a test", () -> later, old);
+        DurableFiles.deleteTree(home.resolve("blobs/ab"));
+        Path obstacle = Files.createFile(home.resolve("blobs/ab"));
+        assertThatThrownBy(this::open).isInstanceOf(IOException.class);
+        Files.delete(obstacle);
+
+        try (DataDirectory directory = open()) {
+            assertThat(directory.identity()).isEqualTo(before);
+        }
+
+        assertThat(home.resolve("store")).hasContent("old rows");
+        assertThat(home.resolve("raft")).hasContent("old log");
+        assertThat(blob).hasContent("body");
+        assertThat(home.resolve(SetAside.ASIDE).resolve(old)).doesNotExist();
+        assertThat(home.resolve(SetAside.ASIDE).resolve(present).resolve("store"))
+                .hasContent("new rows");
     }
 }
