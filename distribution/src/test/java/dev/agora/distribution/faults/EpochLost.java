@@ -1,11 +1,9 @@
 package dev.agora.distribution.faults;
 
 import dev.agora.core.raft.directory.DataDirectory;
-import dev.agora.core.raft.directory.SetAside;
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.Patience;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -27,20 +25,18 @@ record EpochLost(boolean returns) implements Fault {
     }
 
     @Override
-    public boolean needsOwnCluster() {
-        return true;
-    }
-
-    @Override
     public void strike(Scene scene) throws Exception {
         scene.users().hold();
+        List<Long> sizes = LogWords.sizes(scene.nodes());
         new DisksMoved().strike(scene);
         NodeProcess holder = scene.leader();
         List<NodeProcess> others = scene.others(holder);
-        Patience.await(
-                "the others have set their data aside",
-                () -> others.stream().allMatch(node -> Files.exists(node.data().resolve(SetAside.ASIDE))));
-        List<Long> sizes = LogWords.sizes(others);
+        for (NodeProcess node : others) {
+            long printed = sizes.get(scene.nodes().indexOf(node));
+            Patience.await(
+                    "node " + node.id() + " has set its data aside",
+                    () -> LogWords.after(node.log(), printed).contains("is set aside in"));
+        }
         holder.kill();
         Disks.wipe(holder.data());
         scene.mark();
@@ -52,7 +48,10 @@ record EpochLost(boolean returns) implements Fault {
         }
         holder.start();
         scene.awaitVoters(nodes());
-        scene.tell(LogWords.find(others, sizes, words()).isEmpty() ? "a copy was whole" : "a replica was taken back");
+        scene.tell(
+                LogWords.find(scene.nodes(), sizes, words()).isEmpty()
+                        ? "a copy was whole"
+                        : "a replica was taken back");
     }
 
     /** The command is refused while a node starts, or the lost one still counts as running. */
