@@ -53,6 +53,9 @@ public interface Outgoing {
         /** The message is larger than the {@code mostOctets} that the next server takes (RFC 1870). */
         record TooLarge(long mostOctets) implements Sent {}
 
+        /** The next server takes only the first {@code most} recipients (RFC 5321 §4.5.3.1.10). */
+        record TooManyRecipients(int most) implements Sent {}
+
         /** The message was not accepted; a later try may succeed. */
         record Unavailable(String text) implements Sent {}
 

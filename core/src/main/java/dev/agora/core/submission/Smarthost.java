@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.commons.net.smtp.SMTPReply;
 import org.apache.commons.net.smtp.SMTPSClient;
 import org.apache.commons.net.util.TrustManagerUtils;
@@ -35,6 +36,9 @@ public final class Smarthost implements Outgoing {
 
     /** RFC 1870 §4: without a number, or with 0, there is no limit. */
     private static final Pattern SIZE = Pattern.compile("(?im)^250[ -]SIZE ([1-9][0-9]{0,17})$");
+
+    /** By the status of RFC 3463, or by Exim's words. */
+    private static final Pattern TOO_MANY = Pattern.compile("(?i)[45]..[ -]([45]\\.5\\.3 |too many recipients)");
 
     private final Repeats silences = new Repeats(Duration.ofSeconds(10));
     private final HostPort host;
@@ -65,7 +69,9 @@ public final class Smarthost implements Outgoing {
                 return talk.refusal(); // The library throws at this reply.
             }
             String text = "the smarthost " + host + " does not answer: " + broken.getMessage();
-            if (silences.next() > 0) {
+            if (talk.isGiven) {
+                log.warn("mail of {} may have been sent, see the smarthost's log: {}", letter.sender(), text);
+            } else if (silences.next() > 0) {
                 log.warn("mail of {} was not sent: {}", letter.sender(), text);
             }
             return talk.isGiven ? new Sent.Unknown(text) : new Sent.Unavailable(text);
@@ -127,9 +133,17 @@ public final class Smarthost implements Outgoing {
             if (letter.message().stream().mapToLong(Slice::size).sum() > most) {
                 return new Sent.TooLarge(most);
             }
-            boolean isAscii = letter.sender().chars().allMatch(Talk::isAscii)
-                    && letter.recipients().stream()
-                            .allMatch(address -> address.chars().allMatch(Talk::isAscii));
+            Map<String, String> international = letter.recipients().stream()
+                    .filter(address -> !isAscii(address))
+                    .distinct()
+                    .collect(Collectors.toMap(address -> address, _ -> "553 5.6.7 The address is not ASCII"));
+            boolean isAscii = isAscii(letter.sender()) && international.isEmpty();
+            if (!isAscii && !offers("SMTPUTF8")) { // RFC 6531 §3.2
+                return new Sent.Refused(
+                        international,
+                        "the smarthost " + host
+                                + " takes only addresses in ASCII; write a domain in its form with xn--");
+            }
             String extensions = (offers("8BITMIME") ? " BODY=8BITMIME" : "") + (isAscii ? "" : " SMTPUTF8");
             if (!isFine(client.sendCommand("MAIL", "FROM:<" + octets(letter.sender()) + ">" + extensions))) {
                 return refusal();
@@ -138,6 +152,9 @@ public final class Smarthost implements Outgoing {
             Map<String, String> refused = new LinkedHashMap<>();
             for (String recipient : letter.recipients()) {
                 int code = client.sendCommand("RCPT", "TO:<" + octets(recipient) + ">");
+                if (!replies.isEmpty() && TOO_MANY.matcher(reply()).lookingAt()) {
+                    return new Sent.TooManyRecipients(replies.size());
+                }
                 if (SMTPReply.isNegativeTransient(code)) {
                     return refusal();
                 }
@@ -148,8 +165,8 @@ public final class Smarthost implements Outgoing {
                     : new Sent.Refused(refused, said(refused.values().iterator().next()));
         }
 
-        private static boolean isAscii(int character) {
-            return character < 128;
+        private static boolean isAscii(String address) {
+            return address.chars().allMatch(character -> character < 128);
         }
 
         /** The connection carries octets as characters. */

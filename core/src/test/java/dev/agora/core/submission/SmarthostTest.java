@@ -209,4 +209,24 @@ class SmarthostTest {
         assertThat(send(letter("bob@example.com"), Map.of("EHLO", "250-mta\r\n250 SIZE 0")))
                 .isInstanceOf(Sent.Accepted.class);
     }
+
+    @ParameterizedTest
+    @CsvSource({"452 4.5.3 Error: too many recipients", "452 too many recipients"})
+    void invitesNoRepeatWhenTheRecipientsAreTooMany(String reply) {
+        assertThat(send(letter("bob@example.com", "eve@example.com"), Map.of("RCPT TO:<eve", reply)))
+                .isEqualTo(new Sent.TooManyRecipients(1));
+        assertThat(heard).doesNotContain("DATA");
+    }
+
+    @Test
+    void usesSmtpUtf8OnlyWhenItIsOffered() {
+        Letter letter = letter("bob@example.com", "info@bücher.example");
+
+        assertThat(send(letter, Map.of()))
+                .isInstanceOfSatisfying(
+                        Sent.Refused.class,
+                        refused -> assertThat(refused.recipients()).containsOnlyKeys("info@bücher.example"));
+        assertThat(send(letter, Map.of("EHLO", "250-mta\r\n250 SMTPUTF8"))).isInstanceOf(Sent.Accepted.class);
+        assertThat(heard).containsOnlyOnce("MAIL FROM:<ann@example.org> SMTPUTF8");
+    }
 }

@@ -77,8 +77,9 @@ final class Routing {
                     ? Answer.read(call(leader.get(), ANSWER, errand.write(), LONG))
                     : Answer.of(requests.lagging());
         } catch (IOException unanswered) {
+            // Libraries repeat a request after 503, which could send a mail twice.
             return Answer.of(RequestError.http(
-                    503,
+                    requests.processor().writes(errand.request()) ? 504 : 503,
                     "this node did not catch up with the cluster in time, and the leader, node " + leader.get()
                             + ", did not answer, so changes may have been made: " + unanswered.getMessage()));
         }
@@ -186,9 +187,11 @@ final class Routing {
             return Answer.of(RequestError.http(409, "another request is held here: send it where it belongs"));
         }
         return held.answer(token, this::answerHere)
-                .orElseGet(() -> Answer.of(RequestError.http(
-                        404,
-                        "the request is not held any more: send it again to the address of the session's apiUrl")));
+                .orElseGet(
+                        () -> Answer.of(
+                                RequestError.http(
+                                        404,
+                                        "the request is not held any more, and may have been carried out: look before you send it again to the address of the session's apiUrl")));
     }
 
     @FunctionalInterface

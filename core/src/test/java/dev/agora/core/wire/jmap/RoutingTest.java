@@ -215,6 +215,18 @@ final class RoutingTest {
         assertThat(fetch(to(place)).body()).contains("\"created\":{\"x\":");
     }
 
+    @Test
+    void invitesNoRepeatOfAWriteThatTheLeaderDidNotAnswer() throws IOException {
+        follower.node.log.unapplied = 1;
+        rpc.cut.add(LEADER);
+
+        HttpResponse<byte[]> write = follower.post(create("One"));
+
+        assertThat(write.statusCode()).isEqualTo(504);
+        assertThat(write.headers().firstValue("Retry-After")).isEmpty();
+        assertThat(follower.post(READ).statusCode()).isEqualTo(503);
+    }
+
     private HttpResponse<String> create(String mailbox, String header, String value) throws IOException {
         return follower.send(
                 follower.request("/jmap/api")

@@ -184,6 +184,9 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
             case Sent.TooLarge(long most) ->
                 throw new MethodError("tooLarge", "the smarthost takes at most " + most + " octets")
                         .with("maxSize", Json.object().numberNode(most));
+            case Sent.TooManyRecipients(int most) ->
+                throw new MethodError("tooManyRecipients", "the smarthost takes at most " + most + " recipients")
+                        .with("maxRecipients", Json.object().numberNode(most));
             case Sent.Unavailable(String text) -> throw OutgoingMessage.deferred(call, text);
             case Sent.Unknown(String text) ->
                 throw new MethodError("serverPartialFail", "the message may have been sent: " + text);
