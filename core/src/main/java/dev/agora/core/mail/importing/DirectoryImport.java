@@ -141,6 +141,8 @@ public final class DirectoryImport {
                     counts.leftOut(
                             "the whole backup",
                             "the cluster has had too many leaders since; restore it to a new node alone, and fetch the mail by 'agora export'");
+                } else {
+                    counts.leftOut("the whole directory", "the cluster has had too many leaders since");
                 }
                 return "nothing was taken, for the cluster has had too many leaders since to tell what is new in it;"
                         + " 'agora import' of a data directory takes all that the cluster lacks, also what was deleted";

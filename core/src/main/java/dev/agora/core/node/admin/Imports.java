@@ -145,9 +145,14 @@ final class Imports implements AutoCloseable {
 
     private void importOrPassOver(UnusedReplica replica) throws IOException {
         try {
-            String summary = run(new DirectoryImport(target, Progress.NONE), replica);
-            replica.imported(summary);
-            log.info("{} is imported: {}; remove it when you need it no more", replica.folder(), summary);
+            DirectoryImport work = new DirectoryImport(target, Progress.NONE);
+            String summary = run(work, replica);
+            replica.imported(summary, work.leftOut() == 0);
+            if (work.leftOut() == 0) {
+                log.info("{} is imported: {}; remove it when you need it no more", replica.folder(), summary);
+            } else {
+                log.warn("{} is imported only in part: {}; keep it for 'agora import'", replica.folder(), summary);
+            }
         } catch (StoreException failed) {
             if (!failed.isDamaged()) {
                 throw failed;

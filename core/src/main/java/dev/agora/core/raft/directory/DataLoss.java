@@ -45,7 +45,9 @@ public final class DataLoss {
 
     /** Cause and remedy; empty when nothing is lost. */
     public synchronized Optional<String> words() {
-        return words.or(() -> dueImport.map(
-                reason -> "what this node set aside is not imported yet, so it defers unknown addresses: " + reason));
+        String keep = isImportDue() ? ". Do not remove aside/ to make room: it is not imported yet" : "";
+        return words.map(cause -> cause + keep)
+                .or(() -> dueImport.map(reason ->
+                        "what this node set aside is not imported yet, so it defers unknown addresses: " + reason));
     }
 }

@@ -23,6 +23,7 @@ import java.util.Optional;
  */
 public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) {
     private static final String IMPORTED = "imported";
+    private static final String INCOMPLETE = "incomplete";
     private static final String REPLAYED = "log-replayed";
 
     /** Looks at a directory. @throws IOException when it holds no cluster's data, or a node uses it; the message names it */
@@ -54,11 +55,12 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
         return DurableFiles.exists(aside) ? DurableFiles.entries(aside) : List.of();
     }
 
-    /** Whether a folder holds a replica that is not imported. @throws IOException when that cannot be read: the folder may hold mail that nobody else has */
+    /** Whether a folder holds a replica whose import has not ended. @throws IOException when that cannot be read: the folder may hold mail that nobody else has */
     public static boolean awaitsImport(Path folder) throws IOException {
         return !Files.isRegularFile(folder)
                 && DurableFiles.exists(folder.resolve(DataDirectory.IDENTITY))
                 && !DurableFiles.exists(folder.resolve(IMPORTED))
+                && !DurableFiles.exists(folder.resolve(INCOMPLETE))
                 && DataDirectory.read(folder).replica().isPresent();
     }
 
@@ -76,8 +78,8 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
         return !DurableFiles.exists(folder.resolve(REPLAYED)) && !DurableFiles.exists(folder.resolve(IMPORTED));
     }
 
-    /** Notes that all of it was imported, with a word on what that was. */
-    public void imported(String summary) throws IOException {
-        Files.writeString(folder.resolve(IMPORTED), summary + "\n");
+    /** Notes that its import has ended, with a word on what that brought. */
+    public void imported(String summary, boolean isWhole) throws IOException {
+        Files.writeString(folder.resolve(isWhole ? IMPORTED : INCOMPLETE), summary + "\n");
     }
 }

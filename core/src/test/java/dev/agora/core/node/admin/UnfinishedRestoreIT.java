@@ -19,6 +19,7 @@ import dev.agora.core.node.CommandLine;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.log.UnusedReplica;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ScramLogins;
@@ -299,6 +300,23 @@ class UnfinishedRestoreIT {
         var _ = imports.ofDirectory(FORMER, Progress.NONE).run(old, Optional.empty());
         assertThat(node.delivery.resolve(ANN)).isInstanceOf(Resolution.Found.class);
         assertThat(node.delivery.resolve("nobody@example.org")).isInstanceOf(Resolution.NoSuchUser.class);
+    }
+
+    @Test
+    void callsNoFolderImportedOfWhichMailWasLeftOut() throws IOException {
+        Path aside = home.resolve("data/aside/former");
+        setBobAside();
+        try (SingleNodeMail former = new SingleNodeMail(aside)) {
+            former.deliver(BOB, "x".repeat(100_000));
+        }
+        DurableFiles.deleteTree(aside.resolve("blobs"));
+
+        imports.start(node.loss);
+
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !node.loss.isImportDue());
+        assertThat(aside.resolve("imported")).doesNotExist();
+        assertThat(aside.resolve("incomplete")).content().contains("1 left out");
+        assertThat(UnusedReplica.awaitsImport(aside)).isFalse();
     }
 
     private void setBobAside() throws IOException {
