@@ -86,7 +86,13 @@ final class BusNode implements AutoCloseable {
     /** Connects it, after all nodes have joined. */
     void connect(CoordinatorProvider provider, Map<String, String> fields) {
         CoordinatorLoan loan = new CoordinatorLoan(
-                id, address, cluster.membership(id), Optional::empty, WallClock.system(), bus.reporter(), threads);
+                id,
+                address,
+                CoordinatorLoan.peersOf(cluster.membership(id)),
+                Optional::empty,
+                WallClock.system(),
+                bus.reporter(),
+                threads);
         bus.use(
                 provider.type(),
                 CoordinatorLoader.of(List.of(provider), "the class path").create(provider.type(), fields, loan));

@@ -92,7 +92,13 @@ final class TrialNode implements AutoCloseable {
     /** What it lends to a coordinator. */
     CoordinatorLoan loan() {
         return new CoordinatorLoan(
-                id, address, cluster.membership(id), Optional::empty, WallClock.system(), bus.reporter(), threads);
+                id,
+                address,
+                CoordinatorLoan.peersOf(cluster.membership(id)),
+                Optional::empty,
+                WallClock.system(),
+                bus.reporter(),
+                threads);
     }
 
     /** The provider, behind this node's leak. */

@@ -149,7 +149,14 @@ final class BusNode implements AutoCloseable {
 
     CoordinatorLoan loan(CoordinatorThreads lent) {
         HostPort address = new HostPort("127.0.0.1", 7000 + id.value());
-        return new CoordinatorLoan(id, address, new View(), Optional::empty, () -> Instant.EPOCH, bus.reporter(), lent);
+        return new CoordinatorLoan(
+                id,
+                address,
+                CoordinatorLoan.peersOf(new View()),
+                Optional::empty,
+                () -> Instant.EPOCH,
+                bus.reporter(),
+                lent);
     }
 
     Member member() {

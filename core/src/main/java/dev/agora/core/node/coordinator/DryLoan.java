@@ -3,17 +3,11 @@ package dev.agora.core.node.coordinator;
 import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.bus.CoordinatorLoan;
 import dev.agora.core.bus.CoordinatorThreads;
-import dev.agora.core.bus.switching.ProbeMembership;
 import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.KeyRing;
-import dev.agora.core.membership.Member;
-import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.HostPort;
-import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.Release;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.CoordinatorException;
@@ -69,13 +63,10 @@ final class DryLoan implements AutoCloseable {
     }
 
     private CoordinatorLoan loan(@Nullable TlsMaterial tls) {
-        NodeMetadata metadata = new NodeMetadata(
-                ADDRESS, ADDRESS, ReplicaKind.NONE, Optional.empty(), random.dataId(), List.of(), Release.VERSION, 0);
-        Member self = new Member(NODE, random.bootId(), MemberState.ALIVE, metadata);
         return new CoordinatorLoan(
                 NODE,
                 ADDRESS,
-                new ProbeMembership(self, self),
+                List::of,
                 () -> Optional.ofNullable(tls),
                 clock,
                 new QuietReporter("settings check"),

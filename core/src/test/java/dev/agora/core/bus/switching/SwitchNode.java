@@ -76,7 +76,13 @@ final class SwitchNode implements AutoCloseable {
                 new MemoryEpoch());
         HostPort address = member().metadata().bus();
         CoordinatorLoan loan = new CoordinatorLoan(
-                id, address, new View(), Optional::empty, WallClock.system(), bus.reporter(), threads);
+                id,
+                address,
+                CoordinatorLoan.peersOf(new View()),
+                Optional::empty,
+                WallClock.system(),
+                bus.reporter(),
+                threads);
         this.maker = new CoordinatorMaker(CoordinatorLoader.of(providers, "the test"), loan, own);
         CoordinatorFields fields = new CoordinatorFields(new SecretSealer(TestCluster.RING, random::bytes));
         this.follower = new CoordinatorSwitch(
