@@ -1,5 +1,6 @@
 package dev.agora.core.submission;
 
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AddressLiteral;
 import dev.agora.core.model.HostPort;
@@ -134,10 +135,10 @@ public final class Smarthost implements Outgoing {
                 return new Sent.TooLarge(most);
             }
             Map<String, String> international = letter.recipients().stream()
-                    .filter(address -> !isAscii(address))
+                    .filter(address -> !DecodedText.isAscii(address))
                     .distinct()
                     .collect(Collectors.toMap(address -> address, _ -> "553 5.6.7 The address is not ASCII"));
-            boolean isAscii = isAscii(letter.sender()) && international.isEmpty();
+            boolean isAscii = DecodedText.isAscii(letter.sender()) && international.isEmpty();
             if (!isAscii && !offers("SMTPUTF8")) { // RFC 6531 §3.2
                 return new Sent.Refused(
                         international,
@@ -163,10 +164,6 @@ public final class Smarthost implements Outgoing {
             return refused.isEmpty()
                     ? message(letter, replies)
                     : new Sent.Refused(refused, said(refused.values().iterator().next()));
-        }
-
-        private static boolean isAscii(String address) {
-            return address.chars().allMatch(character -> character < 128);
         }
 
         /** The connection carries octets as characters. */

@@ -482,10 +482,12 @@ public final class DirectoryImport {
         }
         Optional<NewMessage> own = cluster.bodies()
                 .takeFile(origin.replica.folder().resolve(BlobFiles.relativePath(blob)), blob, isOwnCopy);
+        if (own.isPresent()) {
+            return own;
+        }
         // The majority that had the file need not be the one that had the entry.
-        Optional<LargeBlob> lacking =
-                own.isPresent() ? Optional.empty() : origin.store.read(reads -> reads.largeBlob(blob));
-        return lacking.isPresent() ? cluster.bodies().takeFromCluster(lacking.get()) : own;
+        Optional<LargeBlob> lacking = origin.store.read(reads -> reads.largeBlob(blob));
+        return lacking.isPresent() ? cluster.bodies().takeFromCluster(lacking.get()) : Optional.empty();
     }
 
     private OperationResult write(Command command) throws IOException {

@@ -300,7 +300,7 @@ final class Imports implements AutoCloseable {
         }
     }
 
-    /** Such an import of a directory of that cluster. */
+    /** The import of a directory that an operator names. Unknown addresses are deferred until it has made its accounts. */
     DirectoryImport ofDirectory(ClusterId cluster, Progress progress) {
         String own = MERGE + "directory of " + cluster;
         return asked(progress)

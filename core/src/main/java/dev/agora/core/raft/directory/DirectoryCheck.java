@@ -110,7 +110,8 @@ public final class DirectoryCheck {
             String more = foreign.size() > NAMES_SHOWN ? " and " + (foreign.size() - NAMES_SHOWN) + " more" : "";
             throw new IOException("data.path " + path + " holds something else than a node's data ("
                     + String.join(", ", foreign.subList(0, Math.min(NAMES_SHOWN, foreign.size()))) + more
-                    + "); name an empty or a new directory by data.path, or move all that into " + path.resolve(OLD));
+                    + "); name an empty or a new directory by data.path. Earlier data of this node may stay in "
+                    + path.resolve(OLD));
         }
     }
 

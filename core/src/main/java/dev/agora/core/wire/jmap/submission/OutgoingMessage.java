@@ -153,8 +153,7 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
             throw new MethodError("noRecipients", "the message names nobody, and so does the envelope");
         }
         if (recipients.size() > MOST_RECIPIENTS) {
-            throw new MethodError("tooManyRecipients", "a message has at most " + MOST_RECIPIENTS + " recipients")
-                    .with("maxRecipients", Json.object().numberNode(MOST_RECIPIENTS));
+            throw tooManyRecipients(MOST_RECIPIENTS, "a message has at most " + MOST_RECIPIENTS + " recipients");
         }
         List<String> invalid = recipients.stream()
                 .filter(address -> !ADDRESS.matcher(address).matches())
@@ -181,5 +180,11 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
         recipients.forEach(address ->
                 envelope.withArray(RCPT_TO).addObject().put(EMAIL, address).putNull("parameters"));
         return envelope;
+    }
+
+    /** The error of RFC 8621 §7.5 for a message that may have only {@code most} recipients. */
+    static MethodError tooManyRecipients(long most, String why) {
+        return new MethodError("tooManyRecipients", why)
+                .with("maxRecipients", Json.object().numberNode(most));
     }
 }

@@ -162,8 +162,7 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
     private static void requireRoom(byte[] submission, int recipients) {
         if (submission.length > ObjectChange.MOST_OCTETS) {
             long most = (long) recipients * (ObjectChange.MOST_OCTETS - OCTETS_BESIDE_RECIPIENTS) / submission.length;
-            throw new MethodError("tooManyRecipients", "the addresses of the envelope are too long together")
-                    .with("maxRecipients", Json.object().numberNode(most));
+            throw OutgoingMessage.tooManyRecipients(most, "the addresses of the envelope are too long together");
         }
     }
 
@@ -185,8 +184,7 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
                 throw new MethodError("tooLarge", "the smarthost takes at most " + most + " octets")
                         .with("maxSize", Json.object().numberNode(most));
             case Sent.TooManyRecipients(int most) ->
-                throw new MethodError("tooManyRecipients", "the smarthost takes at most " + most + " recipients")
-                        .with("maxRecipients", Json.object().numberNode(most));
+                throw OutgoingMessage.tooManyRecipients(most, "the smarthost takes at most " + most + " recipients");
             case Sent.Unavailable(String text) -> throw OutgoingMessage.deferred(call, text);
             case Sent.Unknown(String text) ->
                 throw new MethodError("serverPartialFail", "the message may have been sent: " + text);
