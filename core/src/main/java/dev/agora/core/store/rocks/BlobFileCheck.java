@@ -49,7 +49,7 @@ final class BlobFileCheck {
                 }
                 ByteBuffer fields = numbers(head);
                 byte[] record = input.readNBytes(Math.toIntExact(fields.getLong() + fields.getLong()));
-                if (checksum(record, record.length) != fields.getInt(HEAD_BYTES - Integer.BYTES)) {
+                if (checksum(record, 0, record.length) != fields.getInt(HEAD_BYTES - Integer.BYTES)) {
                     return false;
                 }
                 left -= HEAD_BYTES + record.length;
@@ -64,12 +64,13 @@ final class BlobFileCheck {
 
     /** Whether the checksum of the bytes before an offset stands at it. */
     private static boolean hasChecksumAt(byte[] bytes, int offset) {
-        return numbers(bytes).getInt(offset) == checksum(bytes, offset);
+        return numbers(bytes).getInt(offset) == checksum(bytes, 0, offset);
     }
 
-    private static int checksum(byte[] bytes, int length) {
+    /** A CRC32C, masked as RocksDB stores it. */
+    static int checksum(byte[] bytes, int offset, int length) {
         CRC32C sum = new CRC32C();
-        sum.update(bytes, 0, length);
+        sum.update(bytes, offset, length);
         return Integer.rotateRight((int) sum.getValue(), 15) + CHECKSUM_MASK;
     }
 }

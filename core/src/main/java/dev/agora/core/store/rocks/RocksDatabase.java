@@ -61,6 +61,7 @@ final class RocksDatabase {
     private final Lock writing = new ReentrantLock();
     private final MessageRepair repair;
     private final Upkeep upkeep;
+    private final Manifest manifest;
     private final Repeats failures = new Repeats(Duration.ofSeconds(10));
     /** Users plus one while open; {@link #CLOSED} when ended. */
     private final AtomicInteger users = new AtomicInteger(1);
@@ -92,6 +93,7 @@ final class RocksDatabase {
         }
         this.repair = new MessageRepair(db, handle(Table.BLOBS), writing);
         this.upkeep = new Upkeep(db, handle(Table.BLOBS), repair);
+        this.manifest = new Manifest(db, handle(Table.META), this::flush);
     }
 
     /** Opens or creates a database. @throws StoreException when it is damaged or cannot be used */
@@ -211,6 +213,7 @@ final class RocksDatabase {
     void verify() {
         var _ = use("checked", false, () -> {
             upkeep.check(this::readMessages);
+            manifest.mend();
             return true;
         });
     }
@@ -292,6 +295,7 @@ final class RocksDatabase {
     /** Writes a consistent copy. @throws StoreException when it cannot, or the database is closed */
     void checkpoint(Path target) {
         boolean isCopied = use("copied to " + target, false, () -> {
+            manifest.mend();
             try (Checkpoint checkpoint = Checkpoint.create(db)) {
                 checkpoint.createCheckpoint(target.toString());
             }

@@ -392,9 +392,10 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     }
 
     /** Writes a copy of one moment while entries are applied; returns the last entry that it holds, at least. */
-    public long copyTo(Path copy) {
+    public long copyTo(Path copy) throws IOException {
         long entry = applied.index();
         database.checkpoint(copy);
+        WalTracking.completeCopy(copy);
         return entry;
     }
 

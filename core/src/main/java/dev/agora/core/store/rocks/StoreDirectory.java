@@ -119,6 +119,7 @@ final class StoreDirectory implements AutoCloseable {
         Files.createDirectories(target);
         try {
             copy(source, target);
+            WalTracking.completeCopy(target);
             DurableFiles.sync(target);
         } catch (IOException failed) {
             DurableFiles.deleteTree(target); // It may hold the space that lacked.
@@ -148,7 +149,10 @@ final class StoreDirectory implements AutoCloseable {
     static void requireFormat(Path root, int readable) throws IOException {
         int noted = format(root);
         if (noted != 0 && noted != readable) {
-            throw foreignFormat(root, noted, readable);
+            throw new StoreException(
+                    foreignFormat(root, noted, readable).getMessage() + ". If no other version has run here, "
+                            + root.resolve(FORMAT) + " is damaged: remove it",
+                    null);
         }
     }
 

@@ -1,5 +1,9 @@
 package dev.agora.core.store.rocks;
 
+import dev.agora.core.runtime.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Properties;
 import org.rocksdb.DBOptions;
 
@@ -19,5 +23,15 @@ final class WalTracking {
         return DBOptions.getDBOptionsFromProps(names)
                 .setAvoidFlushDuringRecovery(true) // That flush is not tracked.
                 .setAtomicFlush(true); // Nor is that WAL synced before tables are flushed from it (ADR 91).
+    }
+
+    /**
+     * Gives a copy of a database an empty WAL if it has none, for RocksDB would refuse it. Cleaners take {@code *.log} for reports. A copy was flushed before it was
+     * made, so it lacks nothing without its WAL.
+     */
+    static void completeCopy(Path copy) throws IOException {
+        if (DurableFiles.entries(copy, "*.log").isEmpty()) {
+            Files.createFile(copy.resolve("000001.log"));
+        }
     }
 }

@@ -22,6 +22,12 @@ public final class Damage {
                 .toPath();
     }
 
+    /** The MANIFEST in use of the only database below a folder. */
+    public static Path manifest(Path folder) throws IOException {
+        Path current = largest(folder, "CURRENT");
+        return current.resolveSibling(Files.readString(current).strip());
+    }
+
     /** {@link Files#walk} fails when a compaction deletes a file meanwhile. */
     private static Stream<File> below(File file) {
         File[] within = file.listFiles();

@@ -114,13 +114,13 @@ class RocksStoreTest {
     @Test
     void sharesOnlyFilesThatNeverChangeWithACopy() throws Exception {
         Path snapshot = Files.createDirectories(directory.resolve("snapshot"));
-        for (String name : List.of("1.sst", "2.blob", "MANIFEST-3")) {
+        for (String name : List.of("1.sst", "2.blob", "3.log", "MANIFEST-4")) {
             Files.writeString(snapshot.resolve(name), name);
         }
         try (StoreDirectory store = StoreDirectory.open(directory.resolve("store"), OpenedDatabase.FORMAT_VERSION)) {
             assertThat(DurableFiles.entries(store.copyOf(snapshot)))
                     .extracting(file -> Files.isSameFile(file, snapshot.resolve(file.getFileName())))
-                    .containsExactly(true, true, false);
+                    .containsExactly(true, true, false, false);
         }
     }
 
@@ -314,6 +314,75 @@ class RocksStoreTest {
 
         assertThatThrownBy(() -> store.checkpoint(directory.resolve("late"))).hasMessageContaining("closed");
         assertThatThrownBy(() -> store.install(copy)).hasMessageContaining("closed");
+    }
+
+    @Test
+    void passesNoDamagedManifestOn() throws Exception {
+        try (RocksStore source = open("source");
+                RocksStore target = open("target")) {
+            apply(source, entries(10));
+            for (int offset : new int[] {0, 5, 100, -1}) {
+                Damage.flip(manifest("source"), offset);
+                source.checkpoint(directory.resolve("copy" + offset));
+                target.install(directory.resolve("copy" + offset));
+
+                assertThat(rows(target)).isEqualTo(rows(source));
+            }
+            Files.delete(manifest("source"));
+            source.verify();
+        }
+        try (RocksStore again = open("source")) {
+            assertThat(again.lastApplied().index()).isEqualTo(10);
+        }
+    }
+
+    @Test
+    void leavesASoundManifestOfSeveralBlocksAlone() throws Exception {
+        try (RocksStore store = open("store")) {
+            Damage.flip(manifest("store"), 100);
+            store.verify();
+            Path sound = manifest("store");
+            for (int index = 1; Files.size(sound) < 70_000; index++) {
+                store.skip(new AppliedEntry(1, index));
+                store.prepareCheckpoint();
+            }
+
+            store.verify();
+
+            assertThat(manifest("store")).isEqualTo(sound);
+        }
+    }
+
+    @Test
+    void copiesAStoreFromWhichACleanerTookFiles() throws Exception {
+        try (RocksStore source = open("source");
+                RocksStore target = open("target")) {
+            apply(source, entries(10));
+            delete("source/db-1", "OPTIONS-*");
+            source.checkpoint(directory.resolve("snapshot"));
+            delete("snapshot", "*.log");
+            delete("source/db-1", "*.log");
+
+            target.install(directory.resolve("snapshot"));
+            source.copyTo(Files.createDirectory(directory.resolve("backup")).resolve("db-1"));
+
+            try (RocksStore backup = open("backup")) {
+                assertThat(rows(source)).isEqualTo(rows(target)).isEqualTo(rows(backup));
+            }
+        }
+        try (RocksStore again = open("target")) {
+            assertThat(again.lastApplied().index()).isEqualTo(10);
+        }
+    }
+
+    private void delete(String folder, String glob) throws Exception {
+        for (Path file : DurableFiles.entries(directory.resolve(folder), glob)) {
+            Files.delete(file);
+        }
+    }
+
+    private Path manifest(String store) throws Exception {
+        return Damage.manifest(directory.resolve(store));
     }
 
     private static Map<Path, FileTime> times(Path store) throws IOException {
