@@ -138,8 +138,13 @@ public final class DurableFiles {
 
     /** Locks a file until its channel is closed; false when this process or another one holds the lock. */
     public static boolean tryLock(FileChannel file) throws IOException {
+        return tryLock(file, 0, Long.MAX_VALUE, false);
+    }
+
+    /** The same for some bytes of it, which need not exist. Several processes may hold a shared lock. */
+    public static boolean tryLock(FileChannel file, long position, long bytes, boolean isShared) throws IOException {
         try {
-            return file.tryLock() != null;
+            return file.tryLock(position, bytes, isShared) != null;
         } catch (OverlappingFileLockException inThisProcess) {
             return false;
         }

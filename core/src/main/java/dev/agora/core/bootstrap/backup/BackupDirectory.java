@@ -2,9 +2,11 @@ package dev.agora.core.bootstrap.backup;
 
 import dev.agora.core.bootstrap.files.Links;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.BadSectors;
+import dev.agora.core.runtime.FileChunks;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -31,13 +33,15 @@ public final class BackupDirectory {
 
     static final String END = "# end";
 
+    /** Begins the line with the SHA-256 of the lines before it, without their ends. Backups of earlier builds lack it. */
+    static final String OWN_SUM = "# sum ";
+
     /** Patterns of names, which lead nowhere else: of a file of the store, and of a large message. */
     static final String FILE = "[\\w-][\\w.-]*";
 
     static final String BLOB = "blobs/[0-9a-f]{2}/[0-9a-f]{62}";
 
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{64})  (state-\\d+/" + FILE + "|" + BLOB + ")");
-    private static final int BUFFER_BYTES = 128 * 1024;
 
     private final Path root;
 
@@ -90,7 +94,8 @@ public final class BackupDirectory {
                 if (file.matches()) {
                     visitor.file(file.group(2), file.group(1));
                 } else if (!line.startsWith("#")) {
-                    throw new IOException(root.resolve(SUMS) + " has a line that cannot be read: " + line);
+                    throw new IOException(root.resolve(SUMS) + " has a line that cannot be read: " + line
+                            + "; remove it if it is of blobs/, which costs that one message");
                 }
             }
         }
@@ -106,9 +111,30 @@ public final class BackupDirectory {
         }
     }
 
+    /** What is wrong with the list, when one of its lines was changed or lost. */
+    public Optional<String> checkOwnSum() throws IOException {
+        MessageDigest sum = Sha256.begin();
+        try (BufferedReader lines = lines()) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith(OWN_SUM)) {
+                    return line.equals(OWN_SUM + HexFormat.of().formatHex(sum.digest()))
+                            ? Optional.empty()
+                            : Optional.of(SUMS + " is damaged: it does not fit its line '# sum'");
+                }
+                sum.update(line.getBytes(StandardCharsets.ISO_8859_1));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a file of the list is the store's write-ahead log, and is absent: cleaners and rules of exclusion take {@code *.log} for a report. */
+    public boolean lacksWal(String name) {
+        return name.endsWith(".log") && Files.notExists(root.resolve(name));
+    }
+
     private BufferedReader lines() throws IOException {
         try {
-            return Files.newBufferedReader(root.resolve(SUMS));
+            return Files.newBufferedReader(root.resolve(SUMS), StandardCharsets.ISO_8859_1);
         } catch (NoSuchFileException none) {
             throw new IOException(root + " holds no whole backup: it has no file " + SUMS, none);
         }
@@ -119,24 +145,22 @@ public final class BackupDirectory {
         return name.startsWith(BLOBS);
     }
 
-    /** Takes bytes of a file. */
-    @FunctionalInterface
-    public interface Bytes {
-        /** The first {@code count} of them. */
-        void take(byte[] bytes, int count) throws IOException;
-    }
-
-    /** Reads a file; returns what is wrong with it, when it is absent or its bytes are not those of {@code digest}. */
-    public Optional<String> read(String name, String digest, Bytes bytes) throws IOException {
+    /**
+     * Reads a file; returns what is wrong with it, when it is absent, has a bad sector, or its bytes are not those of {@code digest}.
+     *
+     * @throws IOException when it may be sound: it cannot be opened, or an error of the device has passed
+     */
+    public Optional<String> read(String name, String digest, FileChunks.Taker taker) throws IOException {
         MessageDigest sum = Sha256.begin();
-        byte[] buffer = new byte[BUFFER_BYTES];
-        try (InputStream input = Files.newInputStream(root.resolve(name))) {
-            for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
-                sum.update(buffer, 0, count);
-                bytes.take(buffer, count);
-            }
-        } catch (NoSuchFileException absent) {
+        Optional<IOException> failure = FileChunks.read(root.resolve(name), (bytes, count) -> {
+            sum.update(bytes, 0, count);
+            taker.take(bytes, count);
+        });
+        if (failure.filter(NoSuchFileException.class::isInstance).isPresent()) {
             return Optional.of(name + " is missing");
+        }
+        if (failure.isPresent() && BadSectors.haveCaused(failure.get(), root.resolve(name))) {
+            return Optional.of(name + " cannot be read: " + failure.get().getMessage());
         }
         return HexFormat.of().formatHex(sum.digest()).equals(digest)
                 ? Optional.empty()

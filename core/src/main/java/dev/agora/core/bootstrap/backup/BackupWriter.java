@@ -3,10 +3,12 @@ package dev.agora.core.bootstrap.backup;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.BufferedWriter;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -30,16 +32,14 @@ import java.util.regex.Pattern;
 /** Writes a new backup beside the former one; {@link #commit} puts it in its place. Confined to the command that makes it. */
 public final class BackupWriter implements AutoCloseable {
     private static final String NEW_SUMS = BackupDirectory.SUMS + ".new";
-    /** Locked while a backup is written. It stays, and so marks a directory whose first backup was interrupted. */
-    private static final String LOCK = "backup.lock";
-
     /** File browsers and NAS systems put entries of their own beside them. */
     private static final String BLOB_FOLDERS = "[0-9a-f][0-9a-f]";
 
     private final Path root;
     private final String state;
-    private final FileChannel lock;
+    private final Closeable lock;
     private final BufferedWriter sums;
+    private final MessageDigest ownSum = Sha256.begin();
     /** Files of the former backup's store: names below the directory by last names, and their digests. */
     private final Map<String, String> formerStates = new HashMap<>();
 
@@ -59,11 +59,8 @@ public final class BackupWriter implements AutoCloseable {
         root = directory.root();
         DurableFiles.createPrivateDirectory(root);
         requireOwn(directory, label.getOrDefault("cluster", ""));
-        lock = FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        lock = BackupLock.forWriting(root);
         try {
-            if (!DurableFiles.tryLock(lock)) {
-                throw new IOException("another backup is being written to " + root + ": give each node a directory");
-            }
             if (DurableFiles.exists(root.resolve(BackupDirectory.SUMS))) {
                 directory.each(this::remember);
             }
@@ -80,9 +77,9 @@ public final class BackupWriter implements AutoCloseable {
             lock.close();
             throw failed;
         }
-        sums.write(BackupDirectory.BEGIN + "\n");
+        line(BackupDirectory.BEGIN);
         for (Map.Entry<String, String> entry : label.entrySet()) {
-            sums.write("# " + entry.getKey() + " " + entry.getValue() + "\n");
+            line("# " + entry.getKey() + " " + entry.getValue());
         }
     }
 
@@ -94,7 +91,7 @@ public final class BackupWriter implements AutoCloseable {
                 throw new IOException(root + " holds a backup of cluster " + former + ", and this is cluster " + cluster
                         + ": restore it if this cluster has lost its data, and move it away or name another directory");
             }
-        } else if (!Files.exists(root.resolve(LOCK))) {
+        } else if (!Files.exists(root.resolve(BackupLock.FILE))) {
             List<Path> others = DurableFiles.entries(root, "{blobs,state-*}");
             if (!others.isEmpty()) {
                 throw new IOException(
@@ -178,7 +175,12 @@ public final class BackupWriter implements AutoCloseable {
     }
 
     private void note(String digest, String name) throws IOException {
-        sums.write(digest + "  " + name + "\n");
+        line(digest + "  " + name);
+    }
+
+    private void line(String line) throws IOException {
+        ownSum.update(line.getBytes(StandardCharsets.UTF_8));
+        sums.write(line + "\n");
     }
 
     /** Writes a file, durably. Returns false, and leaves it out, when a blob is another one than its name says. */
@@ -215,7 +217,8 @@ public final class BackupWriter implements AutoCloseable {
 
     /** Makes this the backup that the directory holds, and removes what belongs to the former one only. */
     public void commit() throws IOException {
-        sums.write(BackupDirectory.END + "\n");
+        line(BackupDirectory.OWN_SUM + HexFormat.of().formatHex(ownSum.digest()));
+        line(BackupDirectory.END);
         sums.close();
         DurableFiles.sync(root.resolve(state));
         Path fresh = root.resolve(NEW_SUMS);

@@ -6,6 +6,7 @@ import dev.agora.core.admin.AdminClient;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.backup.BackupDirectory;
+import dev.agora.core.bootstrap.backup.BackupLock;
 import dev.agora.core.bootstrap.backup.BackupWriter;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
@@ -153,9 +154,10 @@ final class BackupCommand extends NodeCommand implements Runnable {
             List<String> problems = new ArrayList<>();
             long[] files = {0};
             Meter meter = Meter.of(environment(), "files", 0);
-            try {
+            try (var _ = BackupLock.forReading(path)) {
                 Map<String, String> label = backup.label();
                 backup.checkList().ifPresent(problems::add);
+                backup.checkOwnSum().ifPresent(problems::add);
                 backup.each((name, digest) -> {
                     try {
                         backup.read(name, digest, (bytes, count) -> meter.octets(count))
@@ -163,6 +165,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
                     } catch (IOException unreadable) {
                         problems.add(NodeOptions.reason(unreadable));
                     }
+
                     meter.count(++files[0]);
                 });
                 meter.end();

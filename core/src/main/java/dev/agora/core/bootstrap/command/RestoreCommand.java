@@ -6,6 +6,7 @@ import dev.agora.core.admin.AdminClient;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.backup.BackupDirectory;
+import dev.agora.core.bootstrap.backup.BackupLock;
 import dev.agora.core.bootstrap.backup.BackupSize;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
@@ -63,10 +64,14 @@ final class RestoreCommand extends NodeCommand implements Runnable {
     private void restore() {
         Path path = environment().workingDirectory().resolve(directory).normalize();
         BackupDirectory backup = new BackupDirectory(path);
-        try {
+        try (var _ = BackupLock.forReading(path)) {
             ObjectNode arguments = NodeOptions.noArguments().put("merge", isMerged);
             backup.requireNoLinks();
             Map<String, String> label = backup.label();
+            backup.checkOwnSum()
+                    .ifPresent(damage -> environment()
+                            .err()
+                            .println("warning: " + damage + "; if the right key is refused, remove the line '# key'"));
             arguments.put("cluster", label.get("cluster")).put("key", label.get("key"));
             try (PartChannel parts = node.transfer("x:Backup/restore", arguments)) {
                 ImportReport done = send(backup, parts);
@@ -102,7 +107,9 @@ final class RestoreCommand extends NodeCommand implements Runnable {
                 meter.reached(sent[0]);
             });
             // A damaged large message costs only itself: the node finds it by its digest, and says whose it is.
-            if (damage.isPresent() && !BackupDirectory.isBlob(name)) {
+            if (backup.lacksWal(name)) {
+                meter.say("warning: " + name + " is missing, and with it what came in while the backup began");
+            } else if (damage.isPresent() && !BackupDirectory.isBlob(name)) {
                 throw notRestored(damage.get());
             }
             toNode(parts, parts::end);

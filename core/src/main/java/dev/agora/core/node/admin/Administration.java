@@ -249,7 +249,8 @@ public final class Administration {
                         replication.secret(),
                         replication.clock(),
                         () -> replication.raft().status().cluster(),
-                        imports));
+                        imports),
+                Backups.PATIENCE);
     }
 
     /** Commands that carry mail and backups. */

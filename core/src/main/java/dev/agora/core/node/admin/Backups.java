@@ -16,26 +16,27 @@ import dev.agora.core.model.RandomId;
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.recovery.History;
+import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.runtime.FileChunks;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
-import dev.agora.core.store.rocks.DamagedMessages;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.row.LargeBlob;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -53,9 +54,12 @@ import org.slf4j.LoggerFactory;
  * lacks. One at a time; safe for all threads.
  */
 final class Backups {
+    /** How long one file may take between the node and the command. */
+    static final Duration PATIENCE = Duration.ofHours(1);
+
     private static final Logger log = LoggerFactory.getLogger(Backups.class);
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final int CHUNK_BYTES = 64 * 1024;
+
     private static final int PORTION = 1000;
     private static final String PURPOSE = "backup";
     private static final String STAYS_DELETED =
@@ -67,12 +71,14 @@ final class Backups {
 
     private final Path scratch;
     private final Parts parts;
+    private final Duration patience;
     private final AtomicBoolean isBusy = new AtomicBoolean();
 
     /** Removes what a killed node left of a backup. That may be millions of links, so the start does not wait for it. */
-    Backups(Path data, Parts parts) throws IOException {
+    Backups(Path data, Parts parts, Duration patience) throws IOException {
         this.scratch = data.resolve("backup.tmp");
         this.parts = parts;
+        this.patience = patience;
         Path left = data.resolve("backup.left");
         if (Files.exists(scratch)) {
             DurableFiles.deleteTree(left);
@@ -126,10 +132,12 @@ final class Backups {
             if (parts.secret.hasClusterKey()) {
                 label.put("key", HexFormat.of().formatHex(sealed));
             } else {
-                Files.copy(scratch.resolveSibling(StoreSecret.FILE), scratch.resolve(StoreSecret.FILE));
+                parts.secret.saveTo(scratch);
             }
             client.send(label);
-            offerAll(client, check);
+            try (StallWatch watch = new StallWatch(client, patience)) {
+                offerAll(client, check, watch);
+            }
             return JSON.objectNode()
                     .put("copiedDamage", check.lacksMessages())
                     .put("unreadable", parts.store.damagedMessages().unreadable());
@@ -202,7 +210,7 @@ final class Backups {
         }
     }
 
-    private void offerAll(PartChannel client, BackupCheck check) throws AdminException, IOException {
+    private void offerAll(PartChannel client, BackupCheck check, StallWatch watch) throws AdminException, IOException {
         for (Path file : DurableFiles.entries(scratch)) {
             if (!Files.isDirectory(file)) {
                 offer(file, client, check);
@@ -213,6 +221,7 @@ final class Backups {
             for (Path entry : DurableFiles.exists(folder) ? DurableFiles.entries(folder) : List.<Path>of()) {
                 for (Path file : Files.isDirectory(entry) ? DurableFiles.entries(entry) : List.of(entry)) {
                     offer(file, client, check);
+                    watch.moved();
                 }
             }
         }
@@ -227,19 +236,24 @@ final class Backups {
         if (!client.require().path("want").asBoolean()) {
             return;
         }
-        if (file.startsWith(scratch.resolve(BlobFiles.FOLDER)) && Files.size(file) > 0) {
+        boolean isBlob = isBlob(file);
+        if (isBlob && Files.size(file) > 0) {
             parts.bodies.mendLink(new LargeBlob(BlobFiles.blobAt(file), Files.size(file)), file);
         }
         check.add(file);
         client.begin(offer);
-        byte[] chunk = new byte[CHUNK_BYTES];
-        try (InputStream input = Files.newInputStream(file)) {
-            for (int count = input.read(chunk); count >= 0; count = input.read(chunk)) {
-                client.write(chunk, 0, count);
-            }
-        }
+        Optional<IOException> failure = FileChunks.read(file, (bytes, count) -> client.write(bytes, 0, count));
         client.end();
         client.flush();
+        // A large message costs only itself: the command finds it by its digest.
+        if (failure.isPresent() && !(isBlob && BadSectors.haveCaused(failure.get(), file))) {
+            throw new AdminException(
+                    file.getFileName() + " cannot be read on the node: " + failure.get(), failure.get());
+        }
+    }
+
+    private boolean isBlob(Path file) {
+        return file.startsWith(scratch.resolve(BlobFiles.FOLDER));
     }
 
     /** {@code restore}: takes the files of a backup, and then stores what they hold. */
@@ -260,23 +274,9 @@ final class Backups {
             } else {
                 parts.imports.expectMerge(theirs);
             }
-            Files.createDirectories(scratch);
-            client.send(JSON.objectNode()
-                    .put("ready", true)
-                    .put("freeBytes", scratch.toFile().getUsableSpace()));
-            for (JsonNode head = client.require(); !head.has("end"); head = client.require()) {
-                receive(head.path("file").asText(), client);
-            }
-            String summary;
-            if (isWhole) {
-                summary = parts.imports.restore(scratch, theirs, new Told(client));
-                restoreSecrets(new Told(client));
-                parts.imports.restored();
-            } else {
-                summary = parts.imports.merge(scratch, theirs, new Told(client))
-                        + repair()
-                        + (theirs.equals(cluster) ? STAYS_DELETED : "");
-            }
+            BackupRepair repair = receiveAll(client);
+            Told told = new Told(client);
+            String summary = isWhole ? restore(theirs, told) : merge(theirs, theirs.equals(cluster), repair, told);
             return JSON.objectNode().put("summary", summary);
         } catch (UncheckedIOException gone) {
             throw new IOException(gone.getMessage(), gone);
@@ -295,17 +295,38 @@ final class Backups {
         }
     }
 
-    /** Replaces the damaged messages that the backup has; returns what is to be said of it. */
-    private String repair() {
-        DamagedMessages before = parts.store.damagedMessages();
-        if (before.unreadable() == 0) {
-            return "";
+    private BackupRepair receiveAll(PartChannel client) throws IOException {
+        BackupRepair repair = new BackupRepair(parts.store, parts.bodies);
+        Files.createDirectories(scratch);
+        client.send(JSON.objectNode()
+                .put("ready", true)
+                .put("freeBytes", scratch.toFile().getUsableSpace()));
+        try (StallWatch watch = new StallWatch(client, patience)) {
+            for (JsonNode head = client.require(); !head.has("end"); head = client.require()) {
+                Path file = receive(head.path("file").asText(), client);
+                if (isBlob(file)) {
+                    repair.offer(file);
+                }
+                watch.moved();
+            }
         }
-        try (RocksStore source = openReceived()) {
-            parts.store.repairFrom(source::soundCopy);
+        return repair;
+    }
+
+    private String restore(ClusterId theirs, Told told) throws IOException {
+        String summary = parts.imports.restore(scratch, theirs, told);
+        restoreSecrets(told);
+        parts.imports.restored();
+        return summary;
+    }
+
+    private String merge(ClusterId theirs, boolean isOwn, BackupRepair repair, Told told) throws IOException {
+        String summary = parts.imports.merge(scratch, theirs, told);
+        repair.takeFrom(this::openReceived);
+        if (isOwn && repair.left() > 0) {
+            told.leftOut(repair.left() + " damaged messages", "this backup has no sound copy of them; try another one");
         }
-        return ", " + (parts.store.damagedMessages().repaired() - before.repaired()) + " of " + before.unreadable()
-                + " damaged ones repaired";
+        return summary + repair.words() + (isOwn ? STAYS_DELETED : "");
     }
 
     private RocksStore openReceived() {
@@ -372,7 +393,7 @@ final class Backups {
         }
     }
 
-    private void receive(String name, PartChannel client) throws IOException {
+    private Path receive(String name, PartChannel client) throws IOException {
         if (!NAME.matcher(name).matches()) {
             throw new IOException("'" + name + "' is no file of a backup");
         }
@@ -383,5 +404,6 @@ final class Backups {
         try (OutputStream output = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
             client.readTo(output);
         }
+        return file;
     }
 }

@@ -51,7 +51,8 @@ public final class StoreSecret {
         Path file = directory.resolve(FILE);
         Optional<ClusterKey> kept = read(file);
         if (kept.isEmpty() && cluster.configured().isEmpty()) {
-            kept = Optional.of(create(file, random));
+            kept = Optional.of(ClusterKey.ofBytes(random.bytes(ClusterKey.BYTES)));
+            write(file, kept.get());
         }
         return new StoreSecret(cluster, kept.stream().toList(), random);
     }
@@ -181,6 +182,11 @@ public final class StoreSecret {
         return new SecretSealer(KeyRing.of(key), random::bytes);
     }
 
+    /** Writes the key of a node without a cluster key into a backup. It comes from memory, for nothing has checked its file since the start. */
+    public void saveTo(Path backup) throws IOException {
+        write(backup.resolve(FILE), kept.getFirst());
+    }
+
     private static Optional<ClusterKey> read(Path file) throws IOException {
         try {
             return Optional.of(ClusterKey.ofSecret(Files.readString(file).strip()));
@@ -194,9 +200,8 @@ public final class StoreSecret {
         }
     }
 
-    private static ClusterKey create(Path file, RandomSource random) throws IOException {
-        String secret = ClusterKey.generate(random.bytes(ClusterKey.BYTES));
+    private static void write(Path file, ClusterKey key) throws IOException {
+        String secret = ClusterKey.generate(key.toBytes());
         DurableFiles.replace(file, (secret + "\n").getBytes(StandardCharsets.US_ASCII));
-        return ClusterKey.ofSecret(secret);
     }
 }

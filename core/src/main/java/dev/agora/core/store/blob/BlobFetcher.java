@@ -120,7 +120,7 @@ final class BlobFetcher {
                         + ". Look at its disk, free inodes and permissions (" + failure + ")")
                 .orElse(
                         "no node in reach has sound files of them: " + lacking.size()
-                                + ". Start the nodes that are down, or copy the files from blobs/ of a backup; 'agora cluster verify' names them");
+                                + ". Start the nodes that are down, or run 'agora restore' with a backup; 'agora cluster verify' names them");
         return Optional.of("large messages that cannot be read, because " + cause);
     }
 

@@ -46,6 +46,10 @@ final class BackupNode implements AutoCloseable {
     final AtomicInteger resyncs = new AtomicInteger();
 
     BackupNode(Path home, String name, long cluster, String key) throws Exception {
+        this(home, name, cluster, key, Backups.PATIENCE);
+    }
+
+    BackupNode(Path home, String name, long cluster, String key, Duration patience) throws Exception {
         Path data = Files.createDirectories(home.resolve("data").resolve(name));
         mail = new SingleNodeMail(data);
         StoreSecret secret = secret(home, KeyRing.of(TestKeys.named(key)));
@@ -63,7 +67,8 @@ final class BackupNode implements AutoCloseable {
                         secret,
                         WallClock.system(),
                         () -> Optional.of(new ClusterId(0, cluster)),
-                        imports));
+                        imports),
+                patience);
         server = AdminServer.start(
                 data,
                 new AdminServer.Commands(

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.agora.core.admin.AdminClient;
+import dev.agora.core.admin.PartChannel;
+import dev.agora.core.bootstrap.backup.BackupLock;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.MessageRow;
@@ -131,7 +135,7 @@ class DamagedBackupIT {
         assertThat(run("restore", "former", SOURCE)).isZero();
         assertThat(command.err()).doesNotContain("may need");
         List<Path> files = DurableFiles.entries(home.resolve("former/state-1"));
-        Files.delete(files.getFirst()); // The restore ends here, and never reads the last one.
+        Files.delete(home.resolve("former/state-1/CURRENT")); // The restore ends here, and never reads the last one.
         try (RandomAccessFile sparse = new RandomAccessFile(files.getLast().toFile(), "rw")) {
             sparse.setLength(home.toFile().getTotalSpace());
         }
@@ -157,6 +161,115 @@ class DamagedBackupIT {
         assertThat(store.install(sound)).isTrue();
 
         assertThatThrownBy(check::lacksMessages).hasMessageContaining("run the backup again");
+    }
+
+    @Test
+    void savesNoDamagedManifest() throws Exception {
+        Damage.flip(Damage.manifest(home.resolve("data/source")), 100);
+
+        assertThat(run("backup", "former", SOURCE)).isZero();
+
+        try (BackupNode target = new BackupNode(home, "target", 2, KEY)) {
+            assertThat(run("restore", "former", "--data.path=data/target"))
+                    .as(command::err)
+                    .isZero();
+            assertThat(target.messages()).hasSize(3);
+        }
+    }
+
+    @Test
+    void repairsLostAndDamagedLargeMessages() throws IOException {
+        source.deliver("y".repeat(100_000));
+        backUpALargeMessage();
+        Files.delete(Damage.largest(home.resolve("data/source/blobs"), ""));
+        Damage.flip(Damage.largest(home.resolve("data/source/blobs"), ""), 100);
+
+        assertThat(run("restore", "former", SOURCE)).isZero();
+
+        assertThat(command.out()).contains("2 of 2 damaged ones repaired");
+        assertThat(readAll()).hasSize(5).allMatch(read -> read.intact().found().isPresent());
+    }
+
+    @Test
+    void failsWhenTheBackupCannotRepair() throws IOException {
+        Damage.flip(backUpALargeMessage(), 100);
+        Files.delete(Damage.largest(home.resolve("data/source/blobs"), ""));
+
+        assertThat(run("restore", "former", SOURCE)).isEqualTo(ExitCode.FAILURE);
+
+        assertThat(command.err()).contains("1 damaged messages", "no sound copy");
+    }
+
+    /** Each read of a directory fails, as that of a bad sector does. */
+    @Test
+    void restoresAroundABadSector() throws Exception {
+        Path large = backUpALargeMessage();
+        Files.delete(large);
+        Files.createDirectory(large);
+
+        try (BackupNode target = new BackupNode(home, "target", 2, KEY)) {
+            assertThat(run("restore", "former", "--data.path=data/target")).isEqualTo(ExitCode.FAILURE);
+            assertThat(target.messages()).hasSize(3);
+        }
+    }
+
+    @Test
+    void restoresWithoutTheWriteAheadLog() throws Exception {
+        Files.delete(Damage.largest(home.resolve("former"), ".log"));
+
+        try (BackupNode target = new BackupNode(home, "target", 2, KEY)) {
+            assertThat(run("restore", "former", "--data.path=data/target"))
+                    .as(command::err)
+                    .isZero();
+            assertThat(command.err()).contains(".log is missing");
+            assertThat(target.messages()).hasSize(3);
+        }
+    }
+
+    @Test
+    void noticesALineThatTheListHasLost() throws IOException {
+        Path list = home.resolve("former/SHA256SUMS");
+        Files.writeString(list, Files.readString(list).replaceFirst(".*\\.sst\n", ""));
+
+        assertThat(run("backup", "verify", "former")).isEqualTo(ExitCode.FAILURE);
+        assertThat(command.err()).contains("SHA256SUMS is damaged");
+    }
+
+    @Test
+    void replacesNoBackupThatIsBeingRead() throws IOException {
+        try (var _ = BackupLock.forReading(home.resolve("former"))) {
+            assertThat(run("backup", "former", SOURCE)).isEqualTo(ExitCode.FAILURE);
+            assertThat(command.err()).contains("is being verified or restored");
+        }
+    }
+
+    @Test
+    void backsUpWhileACopyByHardLinksIsRead() throws IOException {
+        Path copy = Files.createDirectory(home.resolve("copy"));
+        Files.createLink(copy.resolve("backup.lock"), home.resolve("former/backup.lock"));
+
+        try (var _ = BackupLock.forReading(copy)) {
+            assertThat(run("backup", "former", SOURCE)).isZero();
+        }
+    }
+
+    @Test
+    void letsGoOfACommandThatHangs() throws Exception {
+        Path data = home.resolve("data/brief");
+        try (var _ = new BackupNode(home, "brief", 2, KEY, Duration.ofMillis(100));
+                PartChannel hung = new AdminClient(data, Duration.ofSeconds(60))
+                        .transfer("x:Backup/create", JsonNodeFactory.instance.objectNode())) {
+            assertThat(hung.require().has("entry")).isTrue();
+
+            await().atMost(Duration.ofSeconds(60)).until(() -> !Files.exists(data.resolve("backup.tmp")));
+        }
+    }
+
+    /** Returns its file in the backup. */
+    private Path backUpALargeMessage() throws IOException {
+        source.deliver("x".repeat(200_000));
+        assertThat(run("backup", "former", SOURCE)).isZero();
+        return Damage.largest(home.resolve("former/blobs"), "");
     }
 
     private void damage(String kind) throws IOException {

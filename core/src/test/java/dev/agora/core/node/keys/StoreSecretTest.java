@@ -231,4 +231,16 @@ public class StoreSecretTest {
         assertThat(newcomer.oldest(store)).isEqualTo(CLUSTER.primary());
         assertThat(follower.sealMissing(store)).isEmpty();
     }
+
+    @Test
+    void savesItsKeyAlthoughTheFileIsDamaged(@TempDir Path backup) throws IOException {
+        StoreSecret alone = secret(CLUSTER, false, directory, RandomSource.secure());
+        byte[] sealed = alone.secrets(EMPTY).seal(SECRET, "test");
+        Files.writeString(directory.resolve(StoreSecret.FILE), "");
+
+        alone.saveTo(backup);
+
+        assertThat(StoreSecret.kept(backup, RandomSource.secure()).open(sealed, "test"))
+                .contains(SECRET);
+    }
 }
