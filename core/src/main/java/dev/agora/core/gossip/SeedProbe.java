@@ -37,8 +37,8 @@ final class SeedProbe {
     /** What is at an address, the most telling first. */
     private enum Finding {
         OTHER_KEY(
-                "a node with another cluster key: give this node the key that is in use there, by 'agora cluster key add' while it runs or as cluster.key before its"
-                        + " start"),
+                "a node with another cluster key: give this node the key that is in use there, as cluster.key before its start;"
+                        + " or by 'agora cluster key add', if it has only missed a change of the key"),
         SILENT("no answer: it is not running, or a firewall drops UDP"),
         NO_NODE(
                 "no node: a program listens there on TCP and none on UDP; name the port of gossip, cluster.bind-port of that node"),

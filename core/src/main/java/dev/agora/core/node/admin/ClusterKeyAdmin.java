@@ -150,7 +150,7 @@ record ClusterKeyAdmin(
         ObjectNode row = row(key);
         unconfirmed.stream().map(NodeId::value).forEach(row.putArray("unconfirmed")::add);
         ArrayNode stay = row.putArray("notCutOff");
-        members()
+        membership.view().members().stream()
                 .filter(member ->
                         except.contains(member.id()) && keys(member).accepted().contains(inUse))
                 .forEach(member -> stay.add(member.id().value()));

@@ -32,8 +32,9 @@ public record ClusterSecret(Keychain keychain, Optional<ClusterKey> configured) 
         }
         ClusterKey configured = given.get();
         KeyRingFile file = new KeyRingFile(directory, configured, random);
-        KeyRing ring = file.read().orElseGet(() -> KeyRing.of(configured));
-        if (!ring.removed().isEmpty()) {
+        Optional<KeyRing> kept = file.read();
+        KeyRing ring = kept.orElseGet(() -> KeyRing.of(configured));
+        if (kept.isPresent()) {
             // The settings may hold a later key now, so the earlier ones must stop opening the file.
             try {
                 file.keep(ring);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The cluster keys that a node was given while it ran, in its data directory. The key of the settings opens the file, and so does each key that may be
@@ -34,7 +35,7 @@ public final class KeyRingFile implements Keychain.Keeper {
         this.random = random;
     }
 
-    /** The ring as it was kept last; empty when there is none that the key of the settings opens. @throws IOException when the file is damaged; says what to do */
+    /** The ring as it was kept last; empty when there is none that the key of the settings opens. @throws IOException when the file is damaged, or that key was removed; says what to do */
     public Optional<KeyRing> read() throws IOException {
         if (!DurableFiles.exists(file)) {
             return Optional.empty();
@@ -45,6 +46,11 @@ public final class KeyRingFile implements Keychain.Keeper {
             SecretSealer sealer = sealer(configured);
             for (ByteString copy : KeyRingCopies.parseFrom(content).getSealedList()) {
                 Optional<byte[]> opened = sealer.open(copy.toByteArray(), PURPOSE);
+                if (opened.filter(clear -> clear.length == 0).isPresent()) {
+                    throw new IOException("cluster.key is " + configured.fingerprint()
+                            + ", which was removed from this cluster and would let its owner in again: set the key in use. "
+                            + "'agora cluster key list' on another node shows its fingerprint");
+                }
                 if (opened.isPresent()) {
                     return Optional.of(ring(KeyRingRecord.parseFrom(opened.get())));
                 }
@@ -63,8 +69,13 @@ public final class KeyRingFile implements Keychain.Keeper {
         byte[] clear = record.build().toByteArray();
         KeyRingCopies.Builder copies = KeyRingCopies.newBuilder();
         List<ClusterKey> keys = ring.keys();
-        for (ClusterKey key : keys.subList(Math.clamp(keys.indexOf(configured), 0, ring.accepted()), keys.size())) {
-            copies.addSealed(ByteString.copyFrom(sealer(key).seal(clear, PURPOSE)));
+        int place = keys.indexOf(configured);
+        List<ClusterKey> shutOut = place < 0 || place > ring.accepted() ? ring.removed() : keys.subList(0, place);
+        for (ClusterKey key :
+                Stream.concat(keys.stream(), Stream.of(configured)).distinct().toList()) {
+            // An empty copy tells a start that its settings have gone back.
+            byte[] copy = shutOut.contains(key) ? new byte[0] : clear;
+            copies.addSealed(ByteString.copyFrom(sealer(key).seal(copy, PURPOSE)));
         }
         CheckedFile.write(file, copies.build().toByteArray());
     }

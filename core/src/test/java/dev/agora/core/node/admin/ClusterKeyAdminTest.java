@@ -50,6 +50,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What node 1 does and refuses when an operator leads the cluster to the next key. */
 class ClusterKeyAdminTest {
@@ -203,10 +205,11 @@ class ClusterKeyAdminTest {
         assertThat(written).isEmpty();
     }
 
-    @Test
-    void namesAnExceptedNodeThatHasTheNewKey() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"STOPPED", "LEFT"})
+    void namesAnExceptedNodeThatHasTheNewKey(MemberState state) throws Exception {
         ask("add", "key", SECRET);
-        say(2, MemberState.STOPPED, ADDED);
+        say(2, state, ADDED);
 
         JsonNode row = ask("use", "fingerprint", NEW_NAME, 2, 3);
 

@@ -45,7 +45,7 @@ class KeyRingFileTest {
 
         file(NEW).keep(changed.remove(OLD.fingerprint()));
 
-        assertThat(file(OLD).read()).isEmpty();
+        assertThatThrownBy(file(OLD)::read).hasMessageContaining(OLD.fingerprint() + ", which was removed");
         assertThat(file(NEW).read()).isPresent();
     }
 
@@ -72,6 +72,17 @@ class KeyRingFileTest {
         Files.write(path, bytes);
 
         assertThatThrownBy(file::read).hasMessageContaining("cluster.keys").hasMessageContaining("remove it");
+    }
+
+    @Test
+    void opensForSettingsWhoseKeyWasWithdrawn() throws IOException {
+        KeyRingFile file = file(TestKeys.named("a key that was never used here"));
+        KeyRing ring = KeyRing.of(OLD).add(NEW).use(NEW.fingerprint()).remove(OLD.fingerprint());
+
+        file.keep(ring);
+
+        assertThat(file.read()).contains(ring);
+        assertThatThrownBy(file(OLD)::read).hasMessageContaining("was removed");
     }
 
     private KeyRingFile file(ClusterKey configured) {
