@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * The certificates that all nodes serve, in the replicated store; their private keys are sealed with a key that is derived from the cluster key.
@@ -96,7 +97,7 @@ public final class StoredCertificates {
         List<StoredCertificate> all = all();
         for (StoredCertificate row : all) {
             if (row.key().equals(key) && row.chain().filter(file::lengthens).isPresent()) {
-                write(placing(file, key, List.of(row)).getFirst());
+                write(placing(file, key, List.of(row), file::covers).getFirst());
                 return true;
             }
         }
@@ -110,7 +111,7 @@ public final class StoredCertificates {
                 .toList();
         boolean isNews = CertificateRank.isNews(file, others, now);
         if (isNews) {
-            write(placing(file, key, all));
+            write(placing(file, key, all, file::covers));
         }
         write(marking(file));
         return isNews;
@@ -130,14 +131,20 @@ public final class StoredCertificates {
         return commands;
     }
 
-    /** The commands by which somebody else stores a certificate in place of those that it covers. */
-    public List<PutSetting> placing(KeyedChain chain) throws IOException {
-        return placing(chain, key(chain), all());
+    /** The commands by which somebody else stores a certificate in place of those that it covers, and of the one that {@code isFormer}, whatever its names. */
+    public List<PutSetting> succeeding(KeyedChain chain, Predicate<KeyedChain> isFormer) throws IOException {
+        return placing(chain, key(chain), all(), isFormer.or(chain::covers));
     }
 
-    private List<PutSetting> placing(KeyedChain chain, String key, List<StoredCertificate> all) throws IOException {
+    private List<PutSetting> placing(KeyedChain chain) throws IOException {
+        return placing(chain, key(chain), all(), chain::covers);
+    }
+
+    private List<PutSetting> placing(
+            KeyedChain chain, String key, List<StoredCertificate> all, Predicate<KeyedChain> isReplaced)
+            throws IOException {
         List<StoredCertificate> covered = all.stream()
-                .filter(row -> row.chain().filter(chain::covers).isPresent())
+                .filter(row -> row.chain().filter(isReplaced).isPresent())
                 .toList();
         if (all.size() - covered.size() >= MOST) {
             throw new IOException(

@@ -102,6 +102,9 @@ public final class AcmeRenewal implements Task.Work {
         private final Tenure tenure;
         private AcmeState state;
 
+        /** Whether this run goes on with an order that has failed before. Each order gets two tries: the server may have issued its certificate, and counts that. */
+        private boolean isSecondTry;
+
         Run(Tenure tenure, AcmeState state) {
             this.tenure = tenure;
             this.state = state;
@@ -154,12 +157,16 @@ public final class AcmeRenewal implements Task.Work {
                     "a certificate for {} is ordered from {}",
                     String.join(", ", settings.names()),
                     Secrets.withoutQuery(settings.directory().toString()));
+            // Only an operator gives a name up: at a plain renewal, this node's settings may be the wrong ones.
+            boolean isWished = wish != state.wish();
+            isSecondTry = false;
             state = state.beforeOrder(wish, parts.sources.clock().instant());
             // An open order may be older than the wish, and its key may be what is to be replaced.
             long granted = state.order().isPresent() ? state.wish() : wish;
             try (AcmeServer server = new AcmeServer(settings)) {
                 KeyedChain chain = issue(server, present);
-                for (Command command : parts.stored.placing(chain)) {
+                for (Command command : parts.stored.succeeding(
+                        chain, former -> isWished && state.issued(former).isPresent())) {
                     var _ = tenure.write(command);
                 }
                 Issued issued = new Issued(
@@ -176,7 +183,7 @@ public final class AcmeRenewal implements Task.Work {
                         String.valueOf(failed.getMessage()),
                         failed.notBefore(),
                         parts.sources.random().fraction());
-                note(state.failed(setback, granted));
+                note((isSecondTry ? state.withoutOrder() : state).failed(setback, granted));
                 throw new IOException(failed.getMessage() + "; the next order is made after " + setback.next(), failed);
             }
         }
@@ -189,7 +196,7 @@ public final class AcmeRenewal implements Task.Work {
             try {
                 Login login = login(server);
                 Order order = open(login, server, present);
-                return new CertificateOrder(settings, proof)
+                return new CertificateOrder(settings, proof, parts.sources)
                         .finish(order, state.order().orElseThrow().key());
             } catch (AcmeException
                     | AcmeLazyLoadingException
@@ -229,11 +236,13 @@ public final class AcmeRenewal implements Task.Work {
                 try {
                     order.fetch();
                     if (order.getStatus() != Status.INVALID) {
+                        isSecondTry = state.setback().isPresent();
                         return order;
                     }
                 } catch (AcmeNetworkException unreachable) {
                     throw unreachable;
-                } catch (AcmeException forgotten) { // Also a bare 404, which says nothing of a problem.
+                } catch (AcmeException
+                        | AcmeProtocolException forgotten) { // Also a bare 404, which says nothing of a problem.
                     log.debug("order {} is begun anew: {}", begun.get().url(), forgotten.getMessage());
                 }
             }

@@ -58,6 +58,10 @@ record AcmeState(
         return new AcmeState(account, Optional.of(begun), issued, setback, wish);
     }
 
+    AcmeState withoutOrder() {
+        return new AcmeState(account, Optional.empty(), issued, setback, wish);
+    }
+
     AcmeState withSuggestion(Suggestion suggestion) {
         return new AcmeState(
                 account,
@@ -87,8 +91,8 @@ record AcmeState(
         return new AcmeState(account, Optional.empty(), Optional.of(certificate), Optional.empty(), granted);
     }
 
-    /** After an order that was made for {@code tried} failed. Only after the first failure does the next try go on with it. */
+    /** After an order that was made for {@code tried} failed. */
     AcmeState failed(Setback failure, long tried) {
-        return new AcmeState(account, order.filter(_ -> failure.count() == 1), issued, Optional.of(failure), tried);
+        return new AcmeState(account, order, issued, Optional.of(failure), tried);
     }
 }

@@ -68,12 +68,16 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
 
     /** Takes turns in the task from now on. A node whose settings name no hosts leaves it to those that know them. */
     void join(Roles roles) {
-        if (!settings.names().isEmpty()) {
+        if (ordersByItself()) {
             roles.add(AcmeRenewal.task(settings, parts));
             wakeBy(() -> roles.runSoon(TaskName.ACME_RENEW));
             lane.execute(this::look);
             var _ = lane.every(LOOK, this::look);
         }
+    }
+
+    boolean ordersByItself() {
+        return !settings.names().isEmpty();
     }
 
     /** Sets what has the task run soon. */

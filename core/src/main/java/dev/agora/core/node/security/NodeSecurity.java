@@ -283,10 +283,12 @@ public final class NodeSecurity implements ChangeListener {
         return certificates.context();
     }
 
-    /** When the certificate expires that client listeners show unless a client asks for another one. */
+    /** When the certificate expires that client listeners show unless a client asks for another one.
+     * Empty with ACME: a proxy that drops nodes for an expired certificate would keep the authority from renewing it. */
     public Optional<Instant> certificateEnds() {
         return certificates.shown().stream()
                 .findFirst()
+                .filter(_ -> !certificateAdmin.renewal().ordersByItself())
                 .map(shown -> shown.chain().ends());
     }
 

@@ -30,6 +30,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -228,6 +229,30 @@ class AcmeRenewalIT {
 
         assertThat(certificate().own().getPublicKey())
                 .isNotEqualTo(stolen.pair().getPublic());
+    }
+
+    @Test
+    void replacesTheLastCertificateWhenANameIsGivenUp() throws Exception {
+        run(Challenge.HTTP_01, UnaryOperator.identity(), "mail.example.org", "test.example.org");
+        node.write(AcmeMemory.wish(1));
+
+        run(Challenge.HTTP_01, UnaryOperator.identity(), "mail.example.org");
+
+        assertThat(certificate().names()).containsExactly("mail.example.org");
+    }
+
+    @Test
+    void givesEachOrderTwoTries() throws Exception {
+        Files.writeString(pebble.dnsHook(), "#!/bin/sh\nexit 3\n");
+        Setback over = new Setback(1, Instant.EPOCH, Instant.EPOCH, "no answer");
+        node.write(memory.store(AcmeState.NONE.failed(over, 0)));
+
+        for (boolean isKept : List.of(true, false)) {
+            assertThatThrownBy(() -> run(Challenge.DNS_01, UnaryOperator.identity(), "example.org"))
+                    .hasMessageContaining("ended with 3");
+            assertThat(memory.read().order().isPresent()).isEqualTo(isKept);
+            node.write(memory.store(memory.read().failed(over, 0)));
+        }
     }
 
     private AcmeKey keyOfAnOrderWhoseNodeDies() throws IOException {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -152,6 +153,36 @@ class AcmeServerTest {
         assertThat(AcmeKey.parse(key.pem()).pair().getPublic())
                 .isEqualTo(key.pair().getPublic());
         assertThat(key.toString()).doesNotContain("PRIVATE");
+    }
+
+    @Test
+    void waitsForAnOrderAlthoughTheServersClockIsBehind(@TempDir Path folder) throws Exception {
+        documents.put(
+                "/directory",
+                "{\"newNonce\":\"" + url("/slow") + "\",\"newAccount\":\"" + url("/slow") + "\",\"newOrder\":\""
+                        + url("/slow") + "\"}");
+        AtomicInteger polls = new AtomicInteger();
+        http.createContext("/slow", exchange -> {
+            boolean isOver = exchange.getRequestURI().getPath().endsWith("order") && polls.incrementAndGet() > 1;
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.getResponseHeaders().set("Replay-Nonce", "bm9uY2U");
+            exchange.getResponseHeaders().set("Location", url("/slow/order"));
+            exchange.getResponseHeaders().set("Retry-After", "Thu, 01 Jan 2026 00:00:00 GMT");
+            boolean hasBody = exchange.getRequestMethod().equals("POST");
+            exchange.sendResponseHeaders(200, hasBody ? 0 : -1);
+            if (hasBody) {
+                exchange.getResponseBody()
+                        .write(("{\"status\":\"" + (isOver ? "invalid" : "processing") + "\"}")
+                                .getBytes(StandardCharsets.UTF_8));
+            }
+            exchange.close();
+        });
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            Task task = AcmeRenewal.task(settings, TestAcme.parts(node));
+
+            assertThatThrownBy(() -> task.work().run(new Tenure(node.writer, command -> command)))
+                    .hasMessageContaining("gave up the order");
+        }
     }
 
     private static KeyedChain chain() {
