@@ -2,22 +2,29 @@ package dev.agora.spi.tck;
 
 import static dev.agora.spi.tck.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException.Kind;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.Payload;
+import dev.agora.spi.tck.KitMistake.What;
+import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -222,6 +229,83 @@ interface LifeCycleChecks extends KitChecks {
                             .as("closed coordinators of 8 that are still held")
                             .isLessThanOrEqualTo(2);
                 });
+    }
+
+    @Test
+    @MendedBy("dial() and close() of your link, which must close the client also when a step of theirs throws")
+    default void refusedAndLostLinksLeaveNoThreadAndNoConnection() throws Exception {
+        List<KitMistake> refused = bench().kit().mistakes().stream()
+                .filter(mistake -> mistake.what() == What.CREDENTIALS || mistake.what() == What.RIGHTS)
+                .toList();
+        Left left = new Left(bench().kit());
+
+        refused.forEach(mistake -> Verdict.of(bench(), mistake, List.of()));
+        Outage outage = Outage.of(bench());
+        outage.cut();
+        bench().awaitMeshAnew(outage.nodes(), bench().kit().recovery());
+        bench().close();
+
+        left.assertNothing();
+    }
+
+    @Test
+    @MendedBy("close() of your link, which must not wait for the server to answer a goodbye")
+    default void closingIsQuickWhileTheServerIsFrozen() throws Exception {
+        Outage outage = Outage.of(bench());
+
+        outage.pause();
+
+        assertTimeoutPreemptively(CLOSE_BOUND, outage.nodes().getFirst()::stop, "close() while the server is frozen");
+    }
+
+    /** A node opens a second one for {@code coordinator test} and for a change of settings; one that listens, only after it has closed the first. */
+    @Test
+    @MendedBy("names that are unique for each instance, where the server tells clients or queues apart by one")
+    default void aSecondInstanceOfANodeTakesNothingFromTheFirst() {
+        List<TckNode> nodes = bench().cluster(2);
+        TckNode sender = nodes.getLast();
+        List<TckNode> instances = new ArrayList<>(List.of(nodes.getFirst()));
+        if (bench().provider().listens()) {
+            nodes.getFirst().stop();
+            nodes.getFirst().startAgain();
+        } else {
+            instances.add(bench().stranger(1));
+            instances.getLast().start();
+        }
+        instances.forEach(each -> bench().awaitMeshAnew(List.of(each, sender), bench().patience()));
+
+        bench().send(sender, 0, 50, 8);
+
+        instances.forEach(each -> bench().awaitLanes(each, 1, 50));
+        Bench.others(instances).forEach(TckNode::stop);
+        bench().awaitMeshAnew(nodes, bench().patience());
+    }
+
+    @Test
+    @MendedBy("tend() of your link, which is called again at once and so must wait by itself")
+    default void anIdleCoordinatorKeepsNoThreadBusy() {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        bench().cluster(2);
+
+        await("a quiet second")
+                .pollInSameThread()
+                .atMost(bench().patience())
+                .untilAsserted(() -> assertThat(busyThreadsBeside(before))
+                        .as("threads that take over 5 % of a processor")
+                        .isEmpty());
+    }
+
+    private static List<Thread> busyThreadsBeside(Set<Thread> others) throws InterruptedException {
+        Function<Thread, Long> usedNanos =
+                thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
+        Map<Thread, Long> before = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !others.contains(thread))
+                .collect(Collectors.toMap(thread -> thread, usedNanos));
+        TimeUnit.SECONDS.sleep(1);
+        return before.entrySet().stream()
+                .filter(used -> usedNanos.apply(used.getKey()) - used.getValue() > TimeUnit.MILLISECONDS.toNanos(50))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private List<WeakReference<Coordinator>> startAndClose(int times) throws InterruptedException {

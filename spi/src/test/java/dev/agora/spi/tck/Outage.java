@@ -59,6 +59,9 @@ interface Outage {
     /** Ends the links whose bytes were swallowed, and lets new ones through. */
     void heal() throws Exception;
 
+    /** Resets the links that lead through the kit's proxies. */
+    void cut() throws Exception;
+
     /** Leaves it running. */
     void end() throws Exception;
 }

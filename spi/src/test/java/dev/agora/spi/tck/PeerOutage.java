@@ -115,6 +115,11 @@ final class PeerOutage implements Outage {
     }
 
     @Override
+    public void cut() {
+        heal();
+    }
+
+    @Override
     public void end() {
         proxies.forEach(TcpFaultProxy::close);
     }

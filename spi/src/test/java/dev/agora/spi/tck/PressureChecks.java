@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -48,6 +49,11 @@ interface PressureChecks extends KitChecks {
             waiting = stages.stream()
                     .filter(stage -> !stage.toCompletableFuture().isDone())
                     .count();
+            Payload further = bench().pattern(64);
+            assertTimeoutPreemptively(
+                    CALL_BOUND,
+                    () -> IntStream.range(0, 50).forEach(_ -> coordinator.publish(further)),
+                    "50 calls of publish() while no more is taken");
         } finally {
             outage.resume();
         }

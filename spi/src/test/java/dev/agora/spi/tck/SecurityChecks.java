@@ -19,10 +19,11 @@ interface SecurityChecks extends KitChecks {
     @Test
     default void garbageOnTheTopicPassesAsItIsAndHarmsNothing() throws Exception {
         List<TckNode> nodes = bench().cluster(Bench.NODES);
+        int most = Math.min(2_000, nodes.getFirst().coordinator().capabilities().maxPayloadBytes());
         Random random = new Random(4);
         List<Payload> garbage = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            byte[] bytes = new byte[random.nextInt(2_000)];
+            byte[] bytes = new byte[random.nextInt(most)];
             random.nextBytes(bytes);
             garbage.add(Payload.copyOf(bytes));
         }

@@ -123,8 +123,15 @@ final class ServerOutage implements Outage {
         if (between == null) {
             resume();
         } else {
+            between.halfOpen(); // A dropped NAT entry sends no reset, which would free a client that waits for ever.
             between.pass();
-            between.cut();
+        }
+    }
+
+    @Override
+    public void cut() {
+        if (proxy != null) {
+            proxy.cut();
         }
     }
 

@@ -38,6 +38,8 @@ class KitMutationTest {
     private static final Set<String> ALONE = Set.of(
             "startingAndClosingLeavesNoThreadAndNoConnection",
             "closingWhileItConnectsLeavesNoThreadAndNoConnection",
+            "refusedAndLostLinksLeaveNoThreadAndNoConnection",
+            "anIdleCoordinatorKeepsNoThreadBusy",
             "closedCoordinatorsAreForgotten",
             "creatingStartsNoThread",
             "whatWaitsForASlowHandlerIsBounded");
@@ -85,6 +87,7 @@ class KitMutationTest {
                         DeliveryFaults.all(),
                         HandlerFaults.all(),
                         LifeFaults.all(),
+                        ClientFaults.all(),
                         ReconnectFaults.all(),
                         ErrorFaults.all(),
                         PluginFaults.all())

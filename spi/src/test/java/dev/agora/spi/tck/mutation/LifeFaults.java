@@ -180,7 +180,7 @@ final class LifeFaults {
         return kept;
     }
 
-    private static Coordinator leakingUnlessUp(Coordinator sound) {
+    static Coordinator leakingUnlessUp(Coordinator sound) {
         return new Forwarding(sound) {
             @Override
             public void close() {
