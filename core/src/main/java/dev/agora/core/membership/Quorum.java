@@ -4,6 +4,7 @@ import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How far the voters are from losing their majority.
@@ -23,6 +24,16 @@ public record Quorum(int live, int needed, int spare) {
         int unable = (int) live.stream().filter(Quorum::isUnable).count();
         int needed = voters.isEmpty() ? 0 : voters.size() / 2 + 1;
         return new Quorum(live.size(), needed, live.size() - unable - needed);
+    }
+
+    /** That this node is the only voter while others wait for their vote, as after a recovery; empty otherwise. */
+    public static Optional<String> singleCopy(List<NodeId> voters, MembershipView view) {
+        long wouldVote = view.members().stream()
+                .filter(member -> member.state().isLive() && member.metadata().replica() == ReplicaKind.VOTER)
+                .count();
+        return Optional.of(
+                        "new mail is on this node's disk alone until another node has copied the data and votes; if that is too little, let the MTA hold its queue")
+                .filter(_ -> wouldVote > 1 && voters.equals(List.of(view.self().id())));
     }
 
     /** A node gossips before it has opened its store, and cannot report a lag until then. */

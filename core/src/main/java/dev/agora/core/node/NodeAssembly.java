@@ -157,7 +157,7 @@ public final class NodeAssembly {
         raft.restart().thenAccept(node::startsAgain);
         raft.watch(membership::suspectHint, membership::processDied);
         closing.add("last voters", LastVoters.start(directory.path(), membership, raft));
-        DiskGuard.Parts guarded = new DiskGuard.Parts(disk.gauge(), disk.ballast(), membership, raft, store);
+        DiskGuard.Parts guarded = new DiskGuard.Parts(disk, membership, raft, store);
         DiskGuard guard = closing.add("disk guard", DiskGuard.start(guarded, config.minFreeBytes(), ticker));
         StoreSecret stored = StoreSecret.open(secret, directory.path(), random);
         ServedRows rows = ServedRows.start(config, closing, store, raft, identity.node(), sources);

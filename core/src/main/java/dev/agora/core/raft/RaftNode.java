@@ -2,6 +2,7 @@ package dev.agora.core.raft;
 
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Membership;
+import dev.agora.core.membership.Quorum;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
@@ -297,6 +298,11 @@ public final class RaftNode implements AutoCloseable {
     /** {@link ProgressWatch#slowDisk}. */
     public Optional<String> slowDisk() {
         return progress.slowDisk();
+    }
+
+    /** See {@link Quorum#singleCopy}; empty also when the settings allow only one voter. */
+    public Optional<String> singleCopy() {
+        return Quorum.singleCopy(status().voters(), membership.view()).filter(_ -> settings.maxVoters() > 1);
     }
 
     /** Why this node builds its replica anew, and whether its former one waits for the import. */

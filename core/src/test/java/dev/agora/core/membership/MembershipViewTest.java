@@ -7,6 +7,7 @@ import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.push.TestMembers;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,17 @@ class MembershipViewTest {
         Quorum quorum = Quorum.of(all.stream().map(Member::id).toList(), new MembershipView(all.getFirst(), all));
 
         assertThat(quorum).isEqualTo(new Quorum(3, 2, 0));
+    }
+
+    @Test
+    void warnsOfASingleCopyOnlyWhileOthersWaitToVote() {
+        List<NodeId> first = List.of(new NodeId(1));
+
+        assertThat(Quorum.singleCopy(first, new TestMembers(1, 2).view())).isPresent();
+        assertThat(Quorum.singleCopy(first, new TestMembers(1).view())).isEmpty();
+        assertThat(Quorum.singleCopy(first, new TestMembers(2, 1).view())).isEmpty();
+        assertThat(Quorum.singleCopy(List.of(new NodeId(1), new NodeId(2)), new TestMembers(1, 2).view()))
+                .isEmpty();
     }
 
     private static Member voter(int id, boolean isBehind) {

@@ -4,6 +4,7 @@ import dev.agora.core.disk.Ballast;
 import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.disk.Reserve;
+import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.store.rocks.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,10 +55,11 @@ public record DataDisk(Path path, DiskGauge gauge, Ballast ballast) {
             return;
         }
         log.error(
-                "the node waits for space before it starts: the disk of {} has {} free and {} are needed; make room",
+                "the node waits for space before it starts: the disk of {} has {} free and {} are needed; make room{}",
                 path,
                 DiskSpace.words(free),
-                DiskSpace.words(Reserve.LEAST_BYTES));
+                DiskSpace.words(Reserve.LEAST_BYTES),
+                SetAside.leftovers(path));
         while (gauge.read().freeBytes() < Reserve.LEAST_BYTES) {
             pause();
         }
@@ -76,7 +78,10 @@ public record DataDisk(Path path, DiskGauge gauge, Ballast ballast) {
                 }
                 if (!isTold) {
                     isTold = true;
-                    log.error("the node waits for space before it starts; make room: {}", failed.getMessage());
+                    log.error(
+                            "the node waits for space before it starts; make room: {}{}",
+                            failed.getMessage(),
+                            SetAside.leftovers(path));
                 }
                 ballast.release();
                 pause();

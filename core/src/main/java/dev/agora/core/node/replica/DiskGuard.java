@@ -1,6 +1,5 @@
 package dev.agora.core.node.replica;
 
-import dev.agora.core.disk.Ballast;
 import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.disk.Reserve;
@@ -8,6 +7,7 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.RaftNode;
+import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.readiness.Hindrance.Kind;
 import dev.agora.core.runtime.Lane;
@@ -53,7 +53,7 @@ public final class DiskGuard implements AutoCloseable {
     private volatile Optional<String> refusal = Optional.empty();
 
     /** The dependencies of the guard. */
-    public record Parts(DiskGauge gauge, Ballast ballast, Membership membership, RaftNode raft, RocksStore store) {}
+    public record Parts(DataDisk disk, Membership membership, RaftNode raft, RocksStore store) {}
 
     private DiskGuard(Parts parts, OptionalLong minFree, Ticker ticker) {
         this.parts = parts;
@@ -78,7 +78,7 @@ public final class DiskGuard implements AutoCloseable {
 
     /** What measures the disk. */
     public DiskGauge gauge() {
-        return parts.gauge;
+        return parts.disk.gauge();
     }
 
     /** A store that waits for space and what other nodes say is seen at once, whatever the disk says of itself. */
@@ -96,7 +96,7 @@ public final class DiskGuard implements AutoCloseable {
         seen = parts.membership.view();
         DiskSpace space;
         try {
-            space = parts.gauge.read();
+            space = parts.disk.gauge().read();
             isUnreadable = false;
         } catch (IOException failed) {
             if (!isUnreadable) {
@@ -106,7 +106,7 @@ public final class DiskGuard implements AutoCloseable {
             return;
         }
         Reserve reserve = Reserve.of(minFree, space.totalBytes());
-        boolean isHeld = parts.ballast.isHeld();
+        boolean isHeld = parts.disk.ballast().isHeld();
         boolean stands = parts.store.isWaitingForSpace();
         if (isHeld && (stands || reserve.givesUpBallast(space.freeBytes()))) {
             giveUpBallast(space);
@@ -143,7 +143,7 @@ public final class DiskGuard implements AutoCloseable {
 
     private void giveUpBallast(DiskSpace space) {
         try {
-            if (parts.ballast.release()) {
+            if (parts.disk.ballast().release()) {
                 log.warn("the ballast is given up: the disk has {} free", DiskSpace.words(space.freeBytes()));
             }
         } catch (IOException failed) {
@@ -153,7 +153,7 @@ public final class DiskGuard implements AutoCloseable {
 
     private void makeBallast(long bytes) {
         try {
-            parts.ballast.make(bytes);
+            parts.disk.ballast().make(bytes);
             log.info("{} are held as ballast, to be given up when the disk runs full", DiskSpace.words(bytes));
         } catch (IOException failed) {
             ballastPutOffAt = ticker.nanos();
@@ -169,7 +169,10 @@ public final class DiskGuard implements AutoCloseable {
         refusal.ifPresentOrElse(
                 reason -> parts.raft
                         .readiness()
-                        .hinder(Kind.NO_SPACE, reason + "; this disk has " + words(space, reserve) + REMEDY),
+                        .hinder(
+                                Kind.NO_SPACE,
+                                reason + "; this disk has " + words(space, reserve) + REMEDY
+                                        + (isShort ? SetAside.leftovers(parts.disk.path()) : "")),
                 () -> parts.raft.readiness().clear(Kind.NO_SPACE));
         boolean mayRest = ticker.nanos() - handedOverAt < HAND_OVER_PAUSE.toNanos();
         if (isShort

@@ -34,7 +34,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
      * @param damage why the store cannot be read
      * @param logFailure why the log cannot be written
      * @param slowDisk that a write of the log takes long
-     * @param dataLoss why the replica is built anew
+     * @param dataLoss why the replica is built anew, or that it is the only one
      * @param pauses that the process stood still lately
      * @param blobs that files of large messages are missing
      * @param lag that the replica is behind the others
@@ -77,7 +77,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 replication.store()::damage,
                 raft::logFailure,
                 raft::slowDisk,
-                raft.dataLoss()::words,
+                () -> raft.dataLoss().words().or(raft::singleCopy),
                 replication.membership()::pauses,
                 () -> blobs.trouble().or(replication.store().damagedMessages()::trouble),
                 raft::lag,

@@ -7,6 +7,7 @@ import dev.agora.core.runtime.PosixProcess;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wireformat.raft.SetAsideRecord;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ public final class SetAside {
     private static final Logger log = LoggerFactory.getLogger(SetAside.class);
     private static final String ORDER = "set-aside";
 
+    private static final String DAMAGED = "damaged-";
     private static final String BLOBS = "blobs";
     private static final List<String> MOVED =
             List.of(DataDirectory.STORE, DataDirectory.RAFT, DataDirectory.SEARCH, LogMark.FILE);
@@ -64,11 +66,43 @@ public final class SetAside {
 
     /** Moves a damaged part of a data directory into a new folder there, and returns that folder. */
     public static Path damaged(Path data, Path part, Instant now) throws IOException {
-        Path folder = Files.createDirectories(data.resolve("damaged-" + STAMP.format(now)));
+        Path folder = Files.createDirectories(data.resolve(DAMAGED + STAMP.format(now)));
         Files.move(part, folder.resolve(part.getFileName()));
         DurableFiles.sync(folder);
         DurableFiles.sync(data);
+        trim(folder);
         return folder;
+    }
+
+    /** RocksDB reserves up to 96 MiB behind the end of its write-ahead log, and only a clean close gives that back. Cutting a file to its own length does too. */
+    private static void trim(Path folder) {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(each -> each.getFileName().toString().matches("\\d+\\.log|MANIFEST-\\d+"))
+                    .toList()) {
+                try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+                    open.setLength(open.length());
+                }
+            }
+        } catch (IOException | UncheckedIOException failed) {
+            log.warn("{} may take more room than its files need: {}", folder, failed.toString());
+        }
+    }
+
+    /** A sentence on the earlier copies that take room in a data directory, to follow one on a full disk; empty when there are none. */
+    public static String leftovers(Path data) {
+        List<String> names = Stream.concat(
+                        names(data).filter(name -> name.startsWith(DAMAGED)),
+                        names(data.resolve(ASIDE)).map(name -> ASIDE + "/" + name))
+                .toList();
+        return names.isEmpty()
+                ? ""
+                : ". Earlier copies take room in this node's data.path: " + names.getFirst()
+                        + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "")
+                        + "; docs/disks-and-recovery.md says which may go";
+    }
+
+    private static Stream<String> names(Path folder) {
+        return Stream.ofNullable(folder.toFile().list()).flatMap(Stream::of).sorted();
     }
 
     /** An order that was given. */
