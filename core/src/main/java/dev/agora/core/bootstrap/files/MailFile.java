@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 
 /** Opens a file or a pipe that holds mail. Its first bytes say whether it is packed: Dovecot compresses and encrypts files under their usual names. */
@@ -45,7 +46,7 @@ final class MailFile {
             }
             int from = head.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length() : 0;
             input.unread(first, from, first.length - from);
-            return head.startsWith(GZIP) ? new GZIPInputStream(input, BUFFER_BYTES) : input;
+            return head.startsWith(GZIP) ? new WholeGzip(input) : input;
         } catch (IOException failed) {
             input.close();
             throw failed;
@@ -59,5 +60,30 @@ final class MailFile {
             case AccessDeniedException _ -> "this user may not read it";
             default -> "it cannot be read (" + failure.getMessage() + ")";
         };
+    }
+
+    /** The JDK ends without a word where a further member of the file has a damaged header, or is plain text. */
+    private static final class WholeGzip extends GZIPInputStream {
+        private static final int TRAILER_BYTES = 8;
+
+        WholeGzip(InputStream packed) throws IOException {
+            super(packed, BUFFER_BYTES);
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int most) throws IOException {
+            int count = super.read(target, offset, most);
+            if (count < 0 && hasRest()) {
+                throw new IOException("something follows its gzip data");
+            }
+            return count;
+        }
+
+        /** Zeros are padding. */
+        private boolean hasRest() throws IOException {
+            return IntStream.range(len - inf.getRemaining() + TRAILER_BYTES, len)
+                            .anyMatch(at -> buf[at] != 0)
+                    || in.read() > 0;
+        }
     }
 }

@@ -37,15 +37,28 @@ final class MaildirFlags {
         return new MaildirFlags(new ArrayList<>());
     }
 
-    /** Those of a folder. The reader is told of keywords in Courier's form, which are not read. */
-    static MaildirFlags read(Path folder, MailSource.Reader reader) throws IOException {
+    /** Those of a folder. The reader is told of keywords in Courier's form, which are not read, and of letters of these files that have no keyword. */
+    static MaildirFlags read(Path folder, List<Path> files, MailSource.Reader reader) throws IOException {
         Path courier = folder.resolve("courierimapkeywords/:list");
         if (Files.exists(courier) && Files.size(courier) > 1 && !Files.exists(folder.resolve(FILE))) {
             reader.leftOut(
                     courier.toString(),
                     "Courier's keywords are not read; Dovecot's courier-dovecot-migrate.pl converts them before the first import");
         }
-        return read(folder);
+        MaildirFlags flags = read(folder);
+        boolean isToldOf = Files.exists(folder.resolve(FILE)) && Links.isForeign(folder.resolve(FILE));
+        if (!isToldOf
+                && files.stream()
+                        .flatMapToInt(
+                                file -> info(file.getFileName().toString()).chars())
+                        .anyMatch(letter -> letter >= 'a'
+                                && letter <= 'z'
+                                && flags.keyword(letter).isEmpty())) {
+            reader.leftOut(
+                    folder.resolve(FILE).toString(),
+                    "it lacks keywords that messages have, so they come without these");
+        }
+        return flags;
     }
 
     /** Those of a folder's file, whose lines are {@code NUMBER KEYWORD}. */
@@ -71,15 +84,23 @@ final class MaildirFlags {
     /** The flags that a file name has behind {@code :2,}. */
     List<String> of(String fileName) {
         List<String> flags = new ArrayList<>();
-        Matcher info = INFO.matcher(fileName);
-        for (char letter : (info.matches() ? info.group(1) : "").toCharArray()) {
-            int number = letter - 'a';
-            if (number >= 0 && number < keywords.size() && !keywords.get(number).isEmpty()) {
-                flags.add(keywords.get(number));
-            }
+        for (char letter : info(fileName).toCharArray()) {
+            keyword(letter).ifPresent(flags::add);
             Optional.ofNullable(CAPITALS.get(letter)).ifPresent(flags::add);
         }
         return flags;
+    }
+
+    private static String info(String fileName) {
+        Matcher info = INFO.matcher(fileName);
+        return info.matches() ? info.group(1) : "";
+    }
+
+    private Optional<String> keyword(int letter) {
+        return Optional.of(letter - 'a')
+                .filter(number -> number >= 0 && number < keywords.size())
+                .map(keywords::get)
+                .filter(name -> !name.isEmpty());
     }
 
     /** The letters for flags, in order; {@code lost} gets keywords for which there is no letter left. */

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,12 +30,15 @@ final class MaildirSource implements MailSource {
     /** In the order in which a server moves a message, so that it cannot slip between two listings. */
     private static final List<String> PARTS = List.of("new", "cur");
 
+    private static final Pattern MESSAGE = Pattern.compile("/(cur|new|tmp)/[^/]*$");
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
     private final Path root;
     private final FileTree tree;
-    private final List<Path> folders;
-    private final long messages;
+
+    /** Each folder with the number of its messages at the start. */
+    private final Map<Path, Integer> folders = new LinkedHashMap<>();
+
     private final byte[] chunk = new byte[CHUNK_BYTES];
     private long reached;
 
@@ -47,17 +51,22 @@ final class MaildirSource implements MailSource {
         }
         root = directory;
         tree = new FileTree(directory, MaildirSource::isPart);
-        folders = tree.find(MaildirSource::isFolder);
-        long count = 0;
-        for (Path folder : folders) {
-            count += files(folder).size();
+        for (Path folder : tree.find(MaildirSource::isFolder)) {
+            folders.put(folder, files(folder).size());
         }
-        messages = count;
     }
 
     /** One part is enough: some archives drop empty directories. */
     private static boolean isFolder(Path directory) {
         return PARTS.stream().map(directory::resolve).anyMatch(MaildirSource::isPart);
+    }
+
+    /** Users of mutt and procmail keep both kinds in one tree. A single message may begin as an mbox does. */
+    private static boolean isMbox(Path file) {
+        return Files.isRegularFile(file)
+                && Files.isReadable(file)
+                && !MESSAGE.matcher(file.toString()).find()
+                && MboxSource.isMbox(file);
     }
 
     /** Whether a directory holds messages, and is not a folder that its user has called "new". */
@@ -106,13 +115,16 @@ final class MaildirSource implements MailSource {
 
     @Override
     public long units() {
-        return messages;
+        return folders.values().stream().mapToLong(Integer::longValue).sum();
     }
 
     @Override
     public void read(Reader reader) throws IOException {
         tree.tellUnreadable(reader);
-        for (Path folder : folders) {
+        for (Path file : tree.find(MaildirSource::isMbox)) {
+            reader.leftOut(file.toString(), "it seems to be an mbox: import it with --mbox");
+        }
+        for (Path folder : folders.keySet()) {
             if (!Files.exists(folder)) {
                 reader.leftOut(folder.toString(), MailFile.reason(new NoSuchFileException(folder.toString())));
                 continue;
@@ -120,8 +132,13 @@ final class MaildirSource implements MailSource {
             String mailbox = FolderNames.decode(FolderNames.below(root, folder).stream()
                     .flatMap(name -> name.startsWith(".") ? Stream.of(name.split("\\.", -1)) : Stream.of(name)));
             reader.mailbox(mailbox);
-            MaildirFlags flags = MaildirFlags.read(folder, reader);
-            for (Path file : inOrder(files(folder))) {
+            List<Path> files = inOrder(files(folder));
+            if (files.size() < folders.getOrDefault(folder, 0)) { // They may be in a folder that was read already.
+                reader.leftOut(
+                        folder.toString(), "some of its mail was moved or removed meanwhile: run the import again");
+            }
+            MaildirFlags flags = MaildirFlags.read(folder, files, reader);
+            for (Path file : files) {
                 read(file, mailbox, flags, reader);
                 reader.reached(++reached);
             }

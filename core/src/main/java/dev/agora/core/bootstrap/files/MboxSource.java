@@ -50,7 +50,7 @@ final class MboxSource implements MailSource {
     }
 
     /** One that cannot be read may be an mbox; {@link #read} tells of it. */
-    private static boolean isMbox(Path file) {
+    static boolean isMbox(Path file) {
         try (InputStream input = MailFile.open(file)) {
             return new String(input.readNBytes(MboxSeparator.FROM.length()), StandardCharsets.ISO_8859_1)
                     .equals(MboxSeparator.FROM);

@@ -441,4 +441,42 @@ class MailSourceTest {
     void putsDeletedMailAndSpamNowhereElse() throws IOException {
         assertThat(takeout("Sent,Trash,Unread", "Work,Spam,Unread")).containsExactly("[Trash] []", "[Junk] []");
     }
+
+    @Test
+    void tellsOfAnMboxAndOfNamelessKeywordsInAMaildir() throws IOException {
+        put("M/cur/1:2,Sa", "A: b");
+        put("M/tmp/2", FROM);
+        put("M/sent", FROM);
+
+        assertThat(maildir())
+                .filteredOn(line -> line.startsWith("left out"))
+                .hasSize(2)
+                .asString()
+                .contains("--mbox", "lacks keywords");
+    }
+
+    @Test
+    void tellsOfMailThatWasMovedMeanwhile() throws IOException {
+        put("M/cur/1", "A: b");
+        MailSource source = MailSource.maildir(home.resolve("M"));
+        Files.move(
+                home.resolve("M/cur/1"),
+                Files.createDirectories(home.resolve("M/.New/cur")).resolve("1"));
+
+        assertThat(read(source)).last().asString().contains("run the import again");
+    }
+
+    @Test
+    void tellsOfWhatFollowsGzipData() throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (var output = new GZIPOutputStream(packed)) {
+            output.write((FROM + "A: b\n\n").getBytes(StandardCharsets.US_ASCII));
+        }
+        String member = packed.toString(StandardCharsets.ISO_8859_1);
+
+        assertThat(mbox(member.repeat(1000) + "\0".repeat(99)))
+                .hasSize(1000)
+                .noneMatch(line -> line.startsWith("left out"));
+        assertThat(mbox(member + FROM)).asString().contains("A: b", "follows its gzip data");
+    }
 }
