@@ -10,6 +10,7 @@ import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.Payload;
 import dev.agora.spi.tck.KitMistake.What;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -291,7 +292,7 @@ interface LifeCycleChecks extends KitChecks {
                 .pollInSameThread()
                 .atMost(bench().patience())
                 .untilAsserted(() -> assertThat(busyThreadsBeside(before))
-                        .as("threads that take over 5 % of a processor")
+                        .as("threads that keep running")
                         .isEmpty());
     }
 
@@ -303,9 +304,16 @@ interface LifeCycleChecks extends KitChecks {
                 .collect(Collectors.toMap(thread -> thread, usedNanos));
         TimeUnit.SECONDS.sleep(1);
         return before.entrySet().stream()
-                .filter(used -> usedNanos.apply(used.getKey()) - used.getValue() > TimeUnit.MILLISECONDS.toNanos(50))
+                .filter(used -> isBusy(used.getKey(), usedNanos.apply(used.getKey()) - used.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** On a crowded machine a thread that spins may get little time, but it always wants some. */
+    private static boolean isBusy(Thread thread, long usedNanos) {
+        ThreadInfo now = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
+        boolean wantsTime = now != null && now.getThreadState() == Thread.State.RUNNABLE && !now.isInNative();
+        return usedNanos > (wantsTime ? 0 : TimeUnit.MILLISECONDS.toNanos(50));
     }
 
     private List<WeakReference<Coordinator>> startAndClose(int times) throws InterruptedException {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reports this node's health in the same words to {@code /healthz/ready}, the status, {@code cluster explain} and the
@@ -77,7 +78,8 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 replication.store()::damage,
                 raft::logFailure,
                 raft::slowDisk,
-                () -> raft.dataLoss().words().or(raft::singleCopy),
+                () -> Stream.concat(raft.dataLoss().words().stream(), raft.singleCopy().stream())
+                        .reduce((one, other) -> one + "; " + other),
                 replication.membership()::pauses,
                 () -> blobs.trouble().or(replication.store().damagedMessages()::trouble),
                 raft::lag,

@@ -3,6 +3,7 @@ package dev.agora.core.raft.replication;
 import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -91,7 +92,7 @@ public final class SnapshotCheck {
 
     private Optional<String> damage(List<FileInfo> files) {
         for (FileInfo file : files) {
-            if (file.getPath().toFile().length() != file.getFileSize()) {
+            if (Files.notExists(file.getPath()) || file.getPath().toFile().length() != file.getFileSize()) {
                 return Optional.of(file.getPath() + " is absent or has another size");
             }
         }

@@ -63,7 +63,7 @@ final class CheckpointList {
             require(checkpoint);
             for (Path file : DurableFiles.entries(checkpoint)) {
                 Upkeep.checkIfTable(file);
-                if (file.toString().endsWith(".blob")) {
+                if (!file.toString().endsWith(".sst")) {
                     Files.copy(file, OutputStream.nullOutputStream()); // A bad sector would end each transfer.
                 }
             }

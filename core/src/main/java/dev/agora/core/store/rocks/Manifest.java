@@ -2,6 +2,7 @@ package dev.agora.core.store.rocks;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.FileSystemException;
@@ -64,17 +65,16 @@ final class Manifest {
 
     private boolean isSound() throws RocksDBException {
         RocksDB.LiveFiles live = db.getLiveFiles(false);
-        // No copy can be made without the file of options, which each change of an option writes anew.
-        if (live.files.stream()
-                .anyMatch(file -> file.startsWith("/OPTIONS-") && Files.notExists(Path.of(db.getName(), file)))) {
-            return false;
-        }
-        String name = live.files.stream()
-                .filter(file -> file.startsWith("/MANIFEST-"))
-                .findAny()
-                .orElseThrow();
         try {
-            return isSound(Path.of(db.getName(), name), live.manifestFileSize);
+            for (String file : live.files) {
+                if (file.startsWith("/OPTIONS-")) { // Each copy needs it, and each change of an option writes it anew.
+                    Files.copy(Path.of(db.getName(), file), OutputStream.nullOutputStream());
+                } else if (file.startsWith("/MANIFEST-")
+                        && !isSound(Path.of(db.getName(), file), live.manifestFileSize)) {
+                    return false;
+                }
+            }
+            return true;
         } catch (NoSuchFileException lost) {
             return false;
         } catch (FileSystemException notOpened) {

@@ -27,7 +27,7 @@ final class WalTracking {
 
     /**
      * Gives a copy of a database an empty WAL if it has none, for RocksDB would refuse it. Cleaners take {@code *.log} for reports. A copy was flushed before it was
-     * made, so it lacks nothing without its WAL.
+     * made, so it is consistent without its WAL.
      */
     static void completeCopy(Path copy) throws IOException {
         if (DurableFiles.entries(copy, "*.log").isEmpty()) {
