@@ -29,7 +29,8 @@ record EdgeFault(String name, Function<Scene, NodeProcess> victim, Harm harm) im
         WIPED,
         FROZEN,
         CUT,
-        CUT_BUT_FROM_FRONT_END
+        CUT_BUT_FROM_FRONT_END,
+        HEARS_ONLY_FRONT_END
     }
 
     static NodeProcess readOnly(Scene scene) {
@@ -148,6 +149,11 @@ record EdgeFault(String name, Function<Scene, NodeProcess> victim, Harm harm) im
             }
             case FROZEN -> node.signal("STOP");
             case CUT -> scene.isolate(node);
+            case HEARS_ONLY_FRONT_END -> {
+                for (NodeProcess other : scene.others(node).subList(0, NODES - 2)) {
+                    scene.network().cut(other.id(), node.id());
+                }
+            }
             case CUT_BUT_FROM_FRONT_END -> {
                 for (NodeProcess other : scene.others(node)) {
                     if (other != frontEnd(scene)) {
@@ -162,7 +168,8 @@ record EdgeFault(String name, Function<Scene, NodeProcess> victim, Harm harm) im
         switch (harm) {
             case KILLED, WIPED -> node.start();
             case FROZEN -> node.signal("CONT");
-            case CUT, CUT_BUT_FROM_FRONT_END -> scene.network().heal();
+            case CUT, CUT_BUT_FROM_FRONT_END, HEARS_ONLY_FRONT_END ->
+                scene.network().heal();
         }
         ProcessCluster.awaitOpen(node);
     }

@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
  * Causes a Resync after each change that may commit without an event, because its node stopped waiting or died. A front
  * end has no log that would tell it. The Resync waits until a leader has confirmed what is committed; before that a
- * front end might compare with a replica that lacks the change. Safe for all threads; waits on a lane of its own.
+ * front end might compare with a replica that lacks the change. A node that reaches no leader sends some ahead.
+ * Safe for all threads; waits on a lane of its own.
  *
  * <p>A front end may also write and depart before some nodes have heard of it, and these never get its events. All its
  * writes pass a leader, so that node causes the Resync when the front end is gone (ADR 72).
@@ -38,6 +40,9 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
 
     /** The nodes that have forwarded writes to this one. */
     private final Set<NodeId> writers = ConcurrentHashMap.newKeySet();
+
+    /** Tries without a leader since the others were last owed a Resync. They get one ahead at the first, second, fourth and so on. */
+    private final AtomicLong unconfirmed = new AtomicLong();
 
     /** @param catchUp blocks, and tells whether this node shows all that the cluster has committed, and what became of the writes that it gave up */
     UntoldChanges(NodeId self, BooleanSupplier catchUp, Runnable resyncHere, Runnable resyncElsewhere) {
@@ -67,7 +72,7 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
 
     /** This node has given up a write that may commit all the same. */
     void outcomeIsUnknown() {
-        owe(resyncElsewhere);
+        oweOthers();
         owe(resyncHere);
     }
 
@@ -79,7 +84,7 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
     /** Causes a Resync of the other nodes when a front end that wrote is not live in {@code view}. */
     void look(MembershipView view) {
         if (writers.removeIf(writer -> mayStayUnknown(writer, view))) {
-            owe(resyncElsewhere);
+            oweOthers();
         }
     }
 
@@ -108,6 +113,11 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
         }
     }
 
+    private void oweOthers() {
+        unconfirmed.set(0);
+        owe(resyncElsewhere);
+    }
+
     /** The pause also lets an operation reach the log that was still on its way to the leader. */
     private void owe(Runnable resync) {
         if (owed.add(resync)) {
@@ -118,10 +128,15 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
     private void pay(Runnable resync) {
         owed.remove(resync); // A change that comes from now on needs a later confirmation.
         if (catchUp.getAsBoolean()) {
+
             resync.run();
-        } else {
-            owe(resync);
+            return;
         }
+        // The others may have the leader that this node lacks, and gossip may keep this node alive for them.
+        if (resync.equals(resyncElsewhere) && Long.bitCount(unconfirmed.incrementAndGet()) == 1) {
+            resync.run();
+        }
+        owe(resync);
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.push.TestMembers;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -114,5 +115,18 @@ class UntoldChangesTest {
         untold.outcomeIsUnknown();
 
         await().atMost(LONG).untilAsserted(() -> assertThat(steps).startsWith("confirmed", "elsewhere"));
+    }
+
+    @Test
+    void resyncsTheOthersEverLessOftenWithoutALeader() {
+        untold.outcomeIsUnknown();
+
+        await().atMost(LONG).until(() -> Collections.frequency(steps, "elsewhere") >= 3);
+        assertThat(Collections.frequency(steps, "no leader"))
+                .as("tries for both Resyncs")
+                .isGreaterThanOrEqualTo(6);
+
+        hasLeader.set(true);
+        await().atMost(LONG).untilAsserted(() -> assertThat(steps).containsSequence("confirmed", "elsewhere"));
     }
 }
