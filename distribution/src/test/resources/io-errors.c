@@ -3,13 +3,14 @@
  *
  *     CALLS ERRNO PERCENT PATH        such as: write,sync 5 100 /data/store/
  *
- * CALLS are of open, read, write, sync, rename and unlink. They fail for files whose path contains PATH. With ERRNO 0 they succeed after half a second.
+ * CALLS are of open, create (an open that may make a file), read, write, sync, rename and unlink. They fail for files whose path contains PATH. With ERRNO 0 they succeed after half a second.
  * With a negative one the process dies before the call: by a power cut that keeps the file system's journal (-1) or loses it (-2), or by a kill (-3).
  * The order "clone 11 100 /" refuses new threads.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
+#include <linux/fcntl.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
@@ -38,7 +39,7 @@ static int fails(const char *call, const char *name, int descriptor) {
     if (!order) return 0;
     int fields = fscanf(order, "%63s %d %d %255s", calls, &error, &percent, part);
     fclose(order);
-    if (fields != 4 || !strstr(calls, call)) return 0;
+    if (fields != 4 || !(strstr(calls, call) || (!strcmp(call, "create") && strstr(calls, "open")))) return 0;
     snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
     if (!name && readlink(link, target, sizeof target - 1) < 0) return 0;
     unsigned short chance;
@@ -57,8 +58,8 @@ static int fails(const char *call, const char *name, int descriptor) {
     }
 
 #define FAILED -1
-WRAP(int, open, "open", path, -1, (const char *path, int flags, int mode), (path, flags, mode))
-WRAP(int, open64, "open", path, -1, (const char *path, int flags, int mode), (path, flags, mode))
+WRAP(int, open, flags & O_CREAT ? "create" : "open", path, -1, (const char *path, int flags, int mode), (path, flags, mode))
+WRAP(int, open64, flags & O_CREAT ? "create" : "open", path, -1, (const char *path, int flags, int mode), (path, flags, mode))
 WRAP(ssize_t, read, "read", NULL, file, (int file, void *bytes, size_t count), (file, bytes, count))
 WRAP(ssize_t, pread, "read", NULL, file, (int file, void *bytes, size_t count, off_t at), (file, bytes, count, at))
 WRAP(ssize_t, pread64, "read", NULL, file, (int file, void *bytes, size_t count, off_t at), (file, bytes, count, at))

@@ -23,7 +23,7 @@ final class FilesRefused implements IoFault {
         NodeProcess victim = scene.anyNode();
         List<Long> printed = LogWords.sizes(List.of(victim));
         Operator operator = new Operator(scene);
-        IoErrors.begin(victim, IoErrors.NO_INODES, victim.data() + "/store/");
+        IoErrors.begin(victim, IoErrors.NO_NEW_FILES, victim.data() + "/store/");
         scene.mark();
         try {
             // A backup flushes the store, which begins a new write-ahead log for that.

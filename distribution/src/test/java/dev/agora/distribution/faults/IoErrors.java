@@ -22,7 +22,7 @@ record IoErrors(boolean isIntermittent) implements IoFault {
     /** No call fails, but each sync takes half a second. */
     static final String SLOW = "sync 0 100";
 
-    static final String NO_INODES = "open 28 100";
+    static final String NO_NEW_FILES = "create 28 100";
     static final String NO_THREADS = "clone 11 100";
     static final String NO_READS = "read 5 100";
     static final String POWER_CUT_AT_OPEN = "open -2 100";
