@@ -56,7 +56,7 @@ interface Outage {
     /** Swallows the bytes of all links to it and leaves them open; until {@link #heal}. */
     void swallow() throws Exception;
 
-    /** Ends the links whose bytes were swallowed, and lets new ones through. */
+    /** Lets new links through. Those whose bytes were swallowed may stay open and silent. */
     void heal() throws Exception;
 
     /** Resets the links that lead through the kit's proxies. */

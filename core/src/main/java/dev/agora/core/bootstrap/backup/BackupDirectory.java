@@ -56,7 +56,7 @@ public final class BackupDirectory {
 
     /** To be called before files of it are changed, or given to a node. @throws IOException when it holds a symbolic link */
     public void requireNoLinks() throws IOException {
-        Links.requireNoneIn(root, "{blobs,state-*,backup.lock," + SUMS + "*}");
+        Links.requireNoneIn(root, "{blobs,state-*," + BackupLock.FILE + "," + SUMS + "*}");
     }
 
     /** Takes a file of the backup. */

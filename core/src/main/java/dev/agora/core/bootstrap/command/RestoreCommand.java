@@ -106,10 +106,10 @@ final class RestoreCommand extends NodeCommand implements Runnable {
                 sent[0] += count;
                 meter.reached(sent[0]);
             });
-            // A damaged large message costs only itself: the node finds it by its digest, and says whose it is.
             if (backup.lacksWal(name)) {
                 meter.say("warning: " + name + " is missing, and with it what came in while the backup began");
             } else if (damage.isPresent() && !BackupDirectory.isBlob(name)) {
+                // A damaged large message costs only itself: the node finds it by its digest, and says whose it is.
                 throw notRestored(damage.get());
             }
             toNode(parts, parts::end);

@@ -46,17 +46,10 @@ final class MaildirFlags {
                     "Courier's keywords are not read; Dovecot's courier-dovecot-migrate.pl converts them before the first import");
         }
         MaildirFlags flags = read(folder);
-        boolean isToldOf = Files.exists(folder.resolve(FILE)) && Links.isForeign(folder.resolve(FILE));
-        if (!isToldOf
-                && files.stream()
-                        .flatMapToInt(
-                                file -> info(file.getFileName().toString()).chars())
-                        .anyMatch(letter -> letter >= 'a'
-                                && letter <= 'z'
-                                && flags.keyword(letter).isEmpty())) {
-            reader.leftOut(
-                    folder.resolve(FILE).toString(),
-                    "it lacks keywords that messages have, so they come without these");
+        Path file = folder.resolve(FILE);
+        boolean isToldOf = Files.exists(file) && Links.isForeign(file);
+        if (!isToldOf && files.stream().anyMatch(flags::lacksKeywordOf)) {
+            reader.leftOut(file.toString(), "it lacks keywords that messages have, so they come without these");
         }
         return flags;
     }
@@ -89,6 +82,13 @@ final class MaildirFlags {
             Optional.ofNullable(CAPITALS.get(letter)).ifPresent(flags::add);
         }
         return flags;
+    }
+
+    private boolean lacksKeywordOf(Path message) {
+        return info(message.getFileName().toString())
+                .chars()
+                .anyMatch(letter ->
+                        letter >= 'a' && letter <= 'z' && keyword(letter).isEmpty());
     }
 
     private static String info(String fileName) {

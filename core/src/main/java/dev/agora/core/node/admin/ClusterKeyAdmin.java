@@ -150,6 +150,7 @@ record ClusterKeyAdmin(
         ObjectNode row = row(key);
         unconfirmed.stream().map(NodeId::value).forEach(row.putArray("unconfirmed")::add);
         ArrayNode stay = row.putArray("notCutOff");
+        // Also those that have left: an operator removes a stolen node first.
         membership.view().members().stream()
                 .filter(member ->
                         except.contains(member.id()) && keys(member).accepted().contains(inUse))

@@ -283,8 +283,10 @@ public final class NodeSecurity implements ChangeListener {
         return certificates.context();
     }
 
-    /** When the certificate expires that client listeners show unless a client asks for another one.
-     * Empty with ACME: a proxy that drops nodes for an expired certificate would keep the authority from renewing it. */
+    /**
+     * When the certificate expires that client listeners show unless a client asks for another one.
+     * Empty with ACME: a proxy that drops nodes for an expired certificate would keep the authority from renewing it.
+     */
     public Optional<Instant> certificateEnds() {
         return certificates.shown().stream()
                 .findFirst()

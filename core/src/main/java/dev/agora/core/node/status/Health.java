@@ -78,8 +78,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 replication.store()::damage,
                 raft::logFailure,
                 raft::slowDisk,
-                () -> Stream.concat(raft.dataLoss().words().stream(), raft.singleCopy().stream())
-                        .reduce((one, other) -> one + "; " + other),
+                () -> joined(Stream.concat(raft.dataLoss().words().stream(), raft.singleCopy().stream())::toList),
                 replication.membership()::pauses,
                 () -> blobs.trouble().or(replication.store().damagedMessages()::trouble),
                 raft::lag,
