@@ -2,6 +2,7 @@ package dev.agora.core.role;
 
 import dev.agora.core.model.BootId;
 import dev.agora.core.store.row.StoredTask;
+import dev.agora.core.store.row.StoredTask.Outcome;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.Set;
  *
  * <p>Nobody compares clocks. A holder changes the task's row with each report, and each other node measures by its own clock for how long the row has not
  * changed. When that is too long, it claims the row as it saw it. A report or a claim of another node that the log holds before makes that claim fail.
+ *
+ * <p>A run may fail for a reason of its node, such as a firewall. So each other node then gets a try, first those that have failed least. If all fail, the last one keeps the task.
  *
  * <p>Confined to the lane of its driver.
  */
@@ -28,6 +31,9 @@ final class TaskPlan {
 
     /** The pause after a run that failed. It grows with the square of the failures in succession, up to the task's period. */
     static final Duration RETRY = Duration.ofSeconds(30);
+
+    /** Each earlier failure of its own has a node wait {@link #REST} longer for a failing task, up to so many. That stays below {@link #RETRY}. */
+    private static final int MOST_DEFERRALS = 3;
 
     private final Duration period;
     private final BootId self;
@@ -45,7 +51,10 @@ final class TaskPlan {
     private long due;
     /** The runs of this node that have failed in succession, while it holds the task. */
     private long failures;
+    /** Whether a run of this node has failed, and none of any node has succeeded since. */
+    private boolean hasHadItsTry;
 
+    private int deferrals;
     /** Whether a run was asked for since the last one began. */
     private boolean isWanted;
 
@@ -121,6 +130,8 @@ final class TaskPlan {
             }
             case FAILED -> {
                 failures++;
+                hasHadItsTry = true;
+                deferrals = Math.min(deferrals + 1, MOST_DEFERRALS);
                 yield Collections.min(List.of(RETRY.multipliedBy(failures * failures), period));
             }
         };
@@ -137,6 +148,10 @@ final class TaskPlan {
             heldAt = now;
         }
         lastLook = now;
+        hasHadItsTry &= seen.row
+                .flatMap(StoredTask::holdersOutcome)
+                .map(Outcome::isFailed)
+                .orElse(true);
         Optional<StoredTask> own = seen.row.filter(row -> row.boot().equals(self));
         if (own.isPresent()) {
             return hold(own.get().token(), now);
@@ -158,6 +173,10 @@ final class TaskPlan {
     private Duration patience(Event.Seen seen, long now) {
         if (now - heldAt >= REST.toNanos()) {
             return REST;
+        }
+        Optional<Outcome> outcome = seen.row.flatMap(StoredTask::holdersOutcome);
+        if (!hasHadItsTry && outcome.filter(Outcome::isFailed).isPresent()) {
+            return REST.multipliedBy(1L + deferrals);
         }
         return seen.row.filter(StoredTask::isRunning).isPresent() ? PATIENCE : PATIENCE.plus(period);
     }

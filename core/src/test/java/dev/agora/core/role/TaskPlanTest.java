@@ -84,6 +84,41 @@ class TaskPlanTest {
         assertThat(plan.keepsFailing()).isFalse();
     }
 
+    @Test
+    void claimsATaskWhoseHolderHasFailed() {
+        assertThat(after(Duration.ZERO, failed())).isEmpty();
+
+        assertThat(wait(TaskPlan.REST, failed())).contains(new Effect.Claim(2));
+    }
+
+    @Test
+    void doesNotHoldAFailureAgainstTheNextHolder() {
+        var next = Optional.of(StoredTask.claimed("purge.stores", failed(), new NodeId(2), OTHER, Instant.EPOCH));
+
+        assertThat(wait(PERIOD, next)).isEmpty();
+    }
+
+    @Test
+    void triesAFailingTaskAgainOnlyAfterASuccessAndLaterThanTheOthers() {
+        assertThat(after(Duration.ZERO, row(SELF))).contains(new Effect.Run(1));
+        plan.step(Event.Ended.FAILED, now.toNanos());
+
+        assertThat(wait(PERIOD, failed())).isEmpty();
+
+        Optional<StoredTask> done = ended(failed(), false);
+        assertThat(after(Duration.ZERO, done)).isEmpty();
+        assertThat(after(Duration.ZERO, ended(done, true))).isEmpty();
+        assertThat(wait(TaskPlan.REST.multipliedBy(2), ended(done, true))).contains(new Effect.Claim(4));
+    }
+
+    private static Optional<StoredTask> failed() {
+        return ended(row(OTHER), true);
+    }
+
+    private static Optional<StoredTask> ended(Optional<StoredTask> before, boolean isFailed) {
+        return before.map(row -> row.reported(Optional.of(new StoredTask.Outcome(isFailed, "words")), Instant.EPOCH));
+    }
+
     private static Optional<StoredTask> row(BootId holder) {
         return Optional.of(StoredTask.claimed("purge.stores", Optional.empty(), new NodeId(2), holder, Instant.EPOCH));
     }

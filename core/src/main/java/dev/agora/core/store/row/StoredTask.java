@@ -38,6 +38,11 @@ public record StoredTask(
         return run.filter(last -> last.end().isEmpty()).isPresent();
     }
 
+    /** How the present holder's last run ended; empty before its first one, and during a run. */
+    public Optional<Outcome> holdersOutcome() {
+        return run.filter(_ -> revision > token).flatMap(Run::end).map(End::outcome);
+    }
+
     /**
      * One run. Its times are command times.
      *
