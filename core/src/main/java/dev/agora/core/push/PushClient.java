@@ -1,6 +1,5 @@
 package dev.agora.core.push;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.crypto.TrustAnchors;
@@ -46,7 +45,7 @@ import org.apache.hc.core5.util.Timeout;
 public final class PushClient implements AutoCloseable {
     private static final Timeout CONNECT_LIMIT = Timeout.ofSeconds(10);
     /** For a whole post: a user chooses who answers, and all users share the connections. */
-    private static final Duration POST_LIMIT = Duration.ofSeconds(30);
+    static final Duration POST_LIMIT = Duration.ofSeconds(30);
 
     private static final Duration SIGNED_FOR = Duration.ofHours(12);
     private static final int MOST_CONNECTIONS = 256;
@@ -120,8 +119,8 @@ public final class PushClient implements AutoCloseable {
         return TrustAnchors.manager(all);
     }
 
-    /** Posts for the account with this address; returns the status of the answer. @throws IOException when there was none */
-    int post(String address, Subscription subscription, JsonNode message) throws IOException {
+    /** Posts JSON for the account with this address; returns the status of the answer. @throws IOException when there was none */
+    int post(String address, Subscription subscription, String message) throws IOException {
         Semaphore ofHost =
                 underWay.of(String.valueOf(URI.create(subscription.url()).getRawAuthority()));
         if (!ofHost.tryAcquire()) {
@@ -135,9 +134,9 @@ public final class PushClient implements AutoCloseable {
         }
     }
 
-    private HttpPost request(String address, Subscription subscription, JsonNode message) {
+    private HttpPost request(String address, Subscription subscription, String message) {
         HttpPost post = new HttpPost(subscription.url());
-        byte[] clear = message.toString().getBytes(StandardCharsets.UTF_8);
+        byte[] clear = message.getBytes(StandardCharsets.UTF_8);
         byte[] body = clear;
         if (subscription.keys().isPresent()) {
             Subscription.Keys keys = subscription.keys().get();

@@ -15,6 +15,7 @@ import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Places;
 import dev.agora.core.runtime.RandomSource;
@@ -46,7 +47,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Posts changes to push subscriptions. Each account has one node that posts for it ({@link Owner}); all nodes remember
  * what changed for a minute longer than the throttle, so that whoever follows a dead one posts that again. A post that
- * fails is repeated with the latest state. The lane owns all but {@code news}. Source: RFC 8620 §7.2.
+ * fails is repeated with the latest state. The lane owns all but {@code news} and {@code greetings}. Source: RFC 8620 §7.2.
  */
 public final class Pushers implements ChangeListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Pushers.class);
@@ -62,13 +63,18 @@ public final class Pushers implements ChangeListener, AutoCloseable {
 
     /** Of one account. Addresses that never answer would else take all connections. */
     private static final int POSTS_AT_ONCE = 8;
+    /** Of one account. Those of subscriptions that it has destroyed wait for their turn too. */
+    private static final int MOST_GREETINGS = 200;
 
     private final Repeats failedPosts = new Repeats(Duration.ofSeconds(10));
     private final MailObjects mail;
     private final PushClient client;
+    private final PushRoutes routes;
     private final Parts parts;
     private final Lane lane = new Lane("push");
     private final Places places = new Places(POSTS_AT_ONCE);
+    /** How many first messages of each account are under way; for all threads. */
+    private final Map<AccountId, Integer> greetings = new ConcurrentHashMap<>();
     /** What changed and was not looked at yet; filled by the applying thread. */
     private final Map<AccountId, Map<ChangeType, Position>> news = new ConcurrentHashMap<>();
 
@@ -82,7 +88,12 @@ public final class Pushers implements ChangeListener, AutoCloseable {
 
     /** The dependencies of the pushers. */
     public record Parts(
-            Membership membership, Authenticator authenticator, Duration throttle, Words words, Sources sources) {}
+            Membership membership,
+            NodeRpc rpc,
+            Authenticator authenticator,
+            Duration throttle,
+            Words words,
+            Sources sources) {}
 
     /** Writes a change as clients read it. */
     @FunctionalInterface
@@ -95,10 +106,11 @@ public final class Pushers implements ChangeListener, AutoCloseable {
 
     private record Target(AccountId account, long subscription) {}
 
-    /** Begins to post. */
+    /** Begins to post; to be made before the node RPC's server starts. */
     public Pushers(MailObjects mail, PushClient client, Parts parts) {
         this.mail = mail;
         this.client = client;
+        this.routes = new PushRoutes(client, parts.membership, parts.rpc);
         this.parts = parts;
         this.members = members();
         var _ = parts.membership.listen(_ -> lane.execute(this::takeOver));
@@ -292,8 +304,8 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         // The rest of the URL is a secret: whoever knows it can post to the client (RFC 8030 §8.3).
         String host = URI.create(subscription.url()).getHost();
         try {
-            int status =
-                    client.post(mail.read(target.account, AccountView::address).orElse(""), subscription, message);
+            int status = routes.post(
+                    mail.read(target.account, AccountView::address).orElse(""), subscription, message.toString());
             if (status >= 200 && status < 300) {
                 return Outcome.TAKEN;
             }
@@ -358,8 +370,14 @@ public final class Pushers implements ChangeListener, AutoCloseable {
                 .removeIf(posting -> !posting.isUnderWay && posting.waiting.isEmpty() && posting.notBefore < now);
     }
 
+    /** Whether an account may have another first message posted now. */
+    public boolean mayGreet(AccountId account) {
+        return greetings.getOrDefault(account, 0) < MOST_GREETINGS;
+    }
+
     /** Posts a first message, whose code the client must tell; tried some times, behind the caller. */
     public void greet(AccountId account, long id, JsonNode message) {
+        greetings.merge(account, 1, Integer::sum);
         Thread.ofVirtual().name("push-greeting").start(() -> greet(new Target(account, id), message, 0));
     }
 
@@ -375,6 +393,8 @@ public final class Pushers implements ChangeListener, AutoCloseable {
             var _ = lane.after(
                     Duration.ofSeconds(1L << (2 * failures)),
                     () -> Thread.ofVirtual().name("push-greeting").start(() -> greet(target, message, failures + 1)));
+        } else {
+            greetings.computeIfPresent(target.account, (_, count) -> count == 1 ? null : count - 1);
         }
     }
 

@@ -26,6 +26,7 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.Authenticator;
+import dev.agora.core.store.NoOtherNodes;
 import dev.agora.core.store.StoreClosedException;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
@@ -107,6 +108,7 @@ class PushersTest {
                 client(),
                 new Pushers.Parts(
                         around,
+                        new NoOtherNodes(),
                         new Authenticator() {
                             @Override
                             public LoginOutcome verify(String name, String password) {
@@ -253,7 +255,7 @@ class PushersTest {
                 "device", receiver.url(), Optional.empty(), "code", true, Instant.now(), Set.of(), "first");
 
         try (PushClient client = client()) {
-            assertThatThrownBy(() -> client.post("", subscription, words(Map.of())))
+            assertThatThrownBy(() -> client.post("", subscription, "{}"))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("exceeded");
         }
@@ -272,7 +274,7 @@ class PushersTest {
 
         try (PushClient client = client()) {
             for (int post = 0; post <= PushClient.MOST_FOR_ONE; post++) {
-                assertThat(client.post("", subscription, words(Map.of()))).isEqualTo(201);
+                assertThat(client.post("", subscription, "{}")).isEqualTo(201);
             }
         }
     }
@@ -446,7 +448,7 @@ class PushersTest {
                     "first");
 
             List<Future<Integer>> posts = Stream.generate(
-                            () -> threads.submit(() -> client.post("", subscription, words(Map.of()))))
+                            () -> threads.submit(() -> client.post("", subscription, "{}")))
                     .limit(2L * PushClient.MOST_UNDER_WAY)
                     .toList();
 

@@ -104,6 +104,7 @@ public record MailServices(
                         client,
                         new Pushers.Parts(
                                 membership,
+                                parts.replication.raft().rpc(),
                                 parts.authenticator,
                                 config.jmap().pushThrottle(),
                                 PushMethods.words(objects),

@@ -177,6 +177,7 @@ final class JmapNode implements AutoCloseable {
                             Sources.system()),
                     new Pushers.Parts(
                             new TestMembers(1),
+                            new NoOtherNodes(),
                             (name, password) -> new LoginOutcome.Denied(),
                             Duration.ofMillis(50),
                             PushMethods.words(node.objects),

@@ -11,6 +11,8 @@ import dev.agora.core.model.Position;
 import dev.agora.core.push.PushReceiver;
 import dev.agora.core.push.Subscription;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
@@ -161,5 +163,22 @@ final class PushSubscriptionTest {
                 "{'create':{'p':{'deviceClientId':'phone','verificationCode':null,'url':'" + receiver.url() + "'}}}");
 
         assertThat(made.path("created").has("p")).as(made.toString()).isTrue();
+    }
+
+    @Test
+    void takesNoMoreWhileTooManyVerificationsWait() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            String create = "{'create':{'p':{'deviceClientId':'phone','url':'https://localhost:" + silent.getLocalPort()
+                    + "/'}}}";
+            JsonNode made = node.call("PushSubscription/set", create);
+            for (int count = 0; count < 400 && made.path("created").has("p"); count++) {
+                if (count >= 50) { // The first ones stay, and keep all places of the account.
+                    node.call("PushSubscription/set", "{'destroy':[" + made.at("/created/p/id") + "]}");
+                }
+                made = node.call("PushSubscription/set", create);
+            }
+
+            assertThat(made.at("/notCreated/p/type").asText()).isEqualTo("rateLimit");
+        }
     }
 }

@@ -46,6 +46,8 @@ public final class PushMethods {
     private static final Duration LONGEST = ObjectKind.LIFE;
     private static final int POINT_BYTES = 65;
     private static final int LONGEST_HOST = 253;
+
+    private static final int LONGEST_URL = 64 * 1024;
     private static final String URL = "url";
     private static final String KEYS = "keys";
     private static final String DEVICE = "deviceClientId";
@@ -137,6 +139,10 @@ public final class PushMethods {
     private void set(SetCall call) {
         call.createEach(object -> {
             Subscription made = subscription(call, object);
+            if (!pushers.mayGreet(call.account())) {
+                throw new MethodError(
+                        "rateLimit", "too many verifications wait for their push services: try again later");
+            }
             removeRevoked(call);
             long id = SmallObjects.put(call, ObjectKind.PUSH_SUBSCRIPTION, 0, Optional.of(made.encode()));
             pushers.greet(
@@ -217,6 +223,9 @@ public final class PushMethods {
     }
 
     private static String url(String url) {
+        if (url.length() > LONGEST_URL) {
+            throw MethodError.invalidProperties("an address has at most " + LONGEST_URL + " characters", URL);
+        }
         try {
             URI place = URI.create(url);
             boolean hasHost = place.getHost() != null && place.getHost().length() <= LONGEST_HOST;
