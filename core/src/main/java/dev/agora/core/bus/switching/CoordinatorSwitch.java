@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(CoordinatorSwitch.class);
     private static final Duration BEAT = Duration.ofMillis(200);
-    /** A front end asks that rarely, and at once when an event tells of a change or events may be lost. */
+    /** A node without a current row asks that rarely, and at once when an event tells of a change or events may be lost. */
     private static final int BEATS_BETWEEN_QUESTIONS = 10;
     /** Beats that are left out while nothing is under way and the members say nothing new. */
     private static final int CALM_BEATS = 4;
@@ -182,7 +182,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     }
 
     private void lookAgain() {
-        if (!rows.isReplica()) {
+        if (asksPeers()) {
             beats = 0;
         }
         beat();
@@ -201,12 +201,17 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         if (plan == null || rows.isBehind()) {
             return;
         }
-        if (!rows.isReplica() && beats++ % BEATS_BETWEEN_QUESTIONS == 0) {
+        if (asksPeers() && beats++ % BEATS_BETWEEN_QUESTIONS == 0) {
             var _ = calls.ask().thenRun(() -> lane.execute(this::observe));
         }
         MembershipView seen = membership.view();
         observe();
         calm = known().filter(row -> row.phase() instanceof Phase.Stable).isPresent() ? seen : null;
+    }
+
+    /** A replica that applies nothing would else hold up each switch. */
+    private boolean asksPeers() {
+        return !rows.isReplica() || membership.view().self().metadata().isBehind();
     }
 
     private void observe() {

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Fetches the stored coordinator setting from peers, and serves it to them. A front end needs that, and a node that was
- * down. Remembers the answer with the highest revision of each cluster. Safe for all threads.
+ * down or is behind. Remembers the answer with the highest revision of each cluster. Safe for all threads.
  */
 final class ValueCalls {
     /** Node call that asks for the row; answered with no bytes where there is none. */

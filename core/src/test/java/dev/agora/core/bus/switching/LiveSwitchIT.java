@@ -303,6 +303,16 @@ class LiveSwitchIT {
         assertThat(set(1, "Second", Map.of())).isEqualTo(new Result.Switched(2));
     }
 
+    @Test
+    void takesAlongAReplicaThatAppliesNothing() {
+        cluster.startThree("First");
+        node(3).fallBehind();
+
+        assertThat(set(1, "Second", Map.of())).isEqualTo(new Result.Switched(2));
+
+        cluster.awaitStable(2);
+    }
+
     private static CoordinatorProbe probe(SwitchNode node, CoordinatorProbe.Loans loans) {
         AtomicLong hurried = new AtomicLong();
         return new CoordinatorProbe(

@@ -59,6 +59,7 @@ final class SwitchNode implements AutoCloseable {
     private final TestCluster cluster;
     private final BootId boot;
     private final CoordinatorThreads threads = new CoordinatorThreads();
+    private volatile Optional<StoredCoordinator> stuckAt = Optional.empty();
 
     SwitchNode(TestCluster cluster, NodeId id, long boot, List<CoordinatorProvider> providers, CoordinatorConfig own) {
         this.cluster = cluster;
@@ -94,6 +95,12 @@ final class SwitchNode implements AutoCloseable {
     void start() {
         cluster.see(member());
         follower.start();
+    }
+
+    /** Its replica applies nothing from now on. */
+    void fallBehind() {
+        stuckAt = cluster.row();
+        cluster.redescribe(id, metadata -> metadata.withBehind(true));
     }
 
     void publish(long account) {
@@ -134,7 +141,7 @@ final class SwitchNode implements AutoCloseable {
     private final class Rows implements CoordinatorRows {
         @Override
         public Optional<StoredCoordinator> read() {
-            return isReplica() ? cluster.row() : Optional.empty();
+            return isReplica() ? stuckAt.or(cluster::row) : Optional.empty();
         }
 
         @Override
