@@ -103,9 +103,14 @@ public final class NodeProcess {
 
     private List<String> arguments() {
         List<String> arguments = new ArrayList<>(List.of("serve", "--data.path=" + data));
-        arguments.addAll(site.settings());
+        site.settings().stream().filter(usual -> !isReplaced(usual)).forEach(arguments::add);
         arguments.addAll(settings);
         return arguments;
+    }
+
+    private boolean isReplaced(String setting) {
+        String key = setting.substring(0, setting.indexOf('=') + 1);
+        return settings.stream().anyMatch(own -> own.startsWith(key));
     }
 
     /** Kills it as {@code kill -9} does and waits for its end. */

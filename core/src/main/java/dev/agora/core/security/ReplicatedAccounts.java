@@ -29,9 +29,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -69,14 +67,12 @@ public final class ReplicatedAccounts implements Authenticator {
     private final LoginHistory history = new LoginHistory();
     private final byte[] secret;
     private final String decoy;
+    private final CredentialDoubts doubts;
     /** Raised when revocations may have been missed: logins verified before are confirmed by the others again. */
     private final AtomicLong period = new AtomicLong();
 
     /** Counts revocations, so that a login which one of them overtakes is not remembered. */
     private final AtomicLong revocations = new AtomicLong();
-
-    /** The accounts of which this replica may lack a revocation, each with a mark of the latest one. */
-    private final Map<AccountId, Object> doubted = new ConcurrentHashMap<>();
 
     /** The period in which a login was verified. */
     private final Cache<String, Long> verified = Caffeine.newBuilder()
@@ -112,6 +108,7 @@ public final class ReplicatedAccounts implements Authenticator {
         this.writer = writer;
         this.random = random;
         this.policy = policy;
+        this.doubts = new CredentialDoubts(writer);
         this.secret = random.bytes(32);
         this.decoy = PasswordHash.fittingNothing(random);
     }
@@ -221,7 +218,7 @@ public final class ReplicatedAccounts implements Authenticator {
                 && revocations.get() == revocationsBefore) {
             return known.get().login;
         }
-        if (!mayAccept(freshness)) {
+        if (!mayAccept(freshness, name)) {
             history.unconfirmed(client);
             return unconfirmed();
         }
@@ -289,8 +286,13 @@ public final class ReplicatedAccounts implements Authenticator {
     }
 
     /** Whether a password that fits what this replica knows is enough. */
-    boolean mayAccept(Freshness freshness) {
-        return freshness == Freshness.NEWEST || (freshness == Freshness.UNCONFIRMED && policy.acceptsWhenIsolated);
+    boolean mayAccept(Freshness freshness, String name) {
+        return freshness == Freshness.NEWEST
+                || (freshness == Freshness.UNCONFIRMED
+                        && policy.acceptsWhenIsolated
+                        && usable(name)
+                                .filter(account -> doubts.concern(account.id()))
+                                .isEmpty());
     }
 
     Optional<StoredAccount> usable(String name) {
@@ -344,12 +346,8 @@ public final class ReplicatedAccounts implements Authenticator {
 
     @Override
     public LoginOutcome recognize(AccountId account, String credential) {
-        Object doubt = doubted.get(account);
-        if ((doubt != null || !isCurrent(account, credential)) && !writer.catchUp()) {
+        if ((doubts.concern(account) || !isCurrent(account, credential)) && doubts.settle() != Freshness.NEWEST) {
             return unconfirmed();
-        }
-        if (doubt != null) {
-            doubted.remove(account, doubt);
         }
         return holder(account, credential)
                 .map(found -> accepted(found, credential))
@@ -377,9 +375,9 @@ public final class ReplicatedAccounts implements Authenticator {
         verified.invalidateAll();
     }
 
-    /** This replica may lack a revocation of the account, so its tokens are refused until the other nodes confirm what holds. */
-    public void doubtTokens(AccountId account) {
-        doubted.put(account, new Object());
+    /** The accounts whose tokens and new logins need word from the other nodes, whatever the policy. */
+    public CredentialDoubts doubts() {
+        return doubts;
     }
 
     WriteResult<AccountId> withHash(String address, String password, Function<String, WriteResult<AccountId>> write) {

@@ -29,7 +29,7 @@ public record StoredScram(ReplicatedAccounts accounts, Supplier<ClusterKey> key)
     @Override
     public Verdict verify(Proof proof, Optional<InetAddress> peer) {
         Freshness freshness = accounts.freshness();
-        if (!accounts.mayAccept(freshness)) {
+        if (!accounts.mayAccept(freshness, proof.name())) {
             return new Verdict(accounts.unconfirmed(), "");
         }
         Optional<StoredAccount> account = accounts.usable(proof.name());

@@ -150,6 +150,7 @@ final class NamespaceNetwork implements Network {
         String packets = switch (loss) {
             case RANDOM -> "numgen random mod 5 == 0";
             case LARGE -> "meta length > 1200";
+            case RPC -> "tcp dport " + PORTS.rpc();
         };
         drop(from, to, packets);
     }

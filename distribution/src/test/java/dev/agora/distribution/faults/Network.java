@@ -34,7 +34,9 @@ interface Network extends AutoCloseable {
         /** One in five, by chance: a bad cable. */
         RANDOM,
         /** Those of more than 1,200 bytes: a tunnel with a wrong MTU. Heartbeats pass, and mail does not. */
-        LARGE
+        LARGE,
+        /** Those of Raft and node RPC: a wrong rule of a firewall. Gossip and the bus pass. */
+        RPC
     }
 
     /** Drops some of what one node sends to another. @throws IOException also where the network has no packets */

@@ -21,7 +21,6 @@ import dev.agora.core.config.keys.ConfigKey;
 import dev.agora.core.config.keys.ConfigKeys;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.importing.MessageImport;
-import dev.agora.core.model.Freshness;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.node.clients.MailServices;
 import dev.agora.core.node.coordinator.CoordinatorListing;
@@ -274,6 +273,13 @@ public final class Administration {
         }
         boolean isInDoubt = parts.writer.isolation().isPresent()
                 || parts.replication.raft().lag().isPresent();
-        return isInDoubt && parts.writer.freshness() == Freshness.BEHIND;
+        return isInDoubt
+                && switch (parts.writer.freshness()) {
+                    case NEWEST -> false;
+                    case BEHIND -> true;
+                    // Gossip and the bus may work without node RPC, and would carry its blocks to all nodes.
+                    case UNCONFIRMED ->
+                        parts.replication.membership().view().self().metadata().isBehind();
+                };
     }
 }

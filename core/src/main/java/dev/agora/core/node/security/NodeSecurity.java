@@ -15,7 +15,6 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.Position;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.node.clients.Listeners;
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.node.metrics.LoginCounts;
@@ -82,7 +81,7 @@ public final class NodeSecurity implements ChangeListener {
             Ways ways) {
         this.blocking = blocking;
         this.revocations = revocations;
-        this.authenticator = new GuardedAuthenticator(revocations.accounts(), ways.scram, blocking, logins);
+        this.authenticator = new GuardedAuthenticator(ways.passwords, ways.scram, blocking, logins);
         this.addresses = addresses;
         this.certificates = certificateAdmin.certificates();
         this.certificateAdmin = certificateAdmin;
@@ -91,11 +90,12 @@ public final class NodeSecurity implements ChangeListener {
         this.tokens = ways.tokens;
     }
 
-    /** The ways to log in without sending a password: tokens and SCRAM. */
-    private record Ways(AccessTokens tokens, Optional<ScramLogins> scram) {
+    /** The ways to log in. */
+    private record Ways(ReplicatedAccounts passwords, AccessTokens tokens, Optional<ScramLogins> scram) {
         static Ways of(AgoraConfig config, Parts parts, WallClock clock) {
             ScramLogins scram = new StoredScram(parts.accounts, () -> parts.keys.oldest(parts.store));
             return new Ways(
+                    parts.accounts,
                     new AccessTokens(parts.keys.tokens(), parts.accounts, clock),
                     Optional.of(scram).filter(_ -> config.security().scram()));
         }
@@ -123,11 +123,10 @@ public final class NodeSecurity implements ChangeListener {
                         members,
                         peers,
                         sources.clock()));
-        Revocations revocations = new Revocations(parts.accounts, parts.sessions);
-        if (config.cluster().replica() == ReplicaKind.NONE) {
-            // A front end has no log, and the bus does not bring it its own events.
-            relay.onPublished(revocations::told);
-        }
+        Revocations revocations =
+                closing.add("revocations", new Revocations(parts.accounts, parts.sessions, sources.ticker()));
+        // The bus does not bring a node its own events, and its log may be stuck or absent.
+        relay.onPublished(revocations::told);
         ChallengeAnswers answers =
                 closing.add("answers to ACME", new ChallengeAnswers(parts.store, parts.writer::catchUp));
         StoredCertificates stored = new StoredCertificates(parts.store, parts.writer, parts.secrets, sources.clock());

@@ -5,11 +5,16 @@ import dev.agora.core.bus.EventPlace;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Throttle;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.session.Sessions;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -18,11 +23,34 @@ import java.util.function.Predicate;
  * Ends the sessions of a revoked credential, whether the log or the bus reports it first. A session that began with the
  * new credential stays: what counts is the credential that the store holds. Looks on threads of its own; safe for all
  * threads.
+ *
+ * <p>A Resync may stand for any revocation. So a replica that is in doubt, and stays behind the others, ends all its sessions (ADR 115).
  */
-record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements BusListener {
+final class Revocations implements BusListener, AutoCloseable {
+    /** A replica that is only busy has caught up by then. */
+    static final Duration MOST_BEHIND = Duration.ofMinutes(1);
+
+    private static final Duration BETWEEN_CONFIRMATIONS = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final String UNCONFIRMED =
             "A credential of this account was revoked, and this node cannot confirm which: log in again";
+
+    private static final String BEHIND =
+            "This node is behind the others and cannot confirm your credential: log in again";
+
+    private final ReplicatedAccounts accounts;
+    private final Sessions sessions;
+    private final Ticker ticker;
+    private final Lane lane = new Lane("revocations");
+    private final Throttle confirmations = new Throttle(lane, BETWEEN_CONFIRMATIONS, this::confirm);
+    /** Since when the confirmations have found this node behind. Confined to the lane. */
+    private OptionalLong behindSince = OptionalLong.empty();
+
+    Revocations(ReplicatedAccounts accounts, Sessions sessions, Ticker ticker) {
+        this.accounts = accounts;
+        this.sessions = sessions;
+        this.ticker = ticker;
+    }
 
     /** The log brought another credential of an account, and this replica holds it. */
     void logged(AccountId account) {
@@ -50,6 +78,7 @@ record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements Bu
     @Override
     public void reread(SortedSet<NodeId> origins) {
         lookAgain();
+        confirmations.plan();
     }
 
     /** Looks at all sessions, for a revocation may have been missed. It tries until the store answers. */
@@ -62,9 +91,26 @@ record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements Bu
         });
     }
 
+    /** Tries until this node has caught up. The log then has brought each revocation. */
+    private void confirm() {
+        Freshness freshness = accounts.doubts().settle();
+        if (freshness != Freshness.NEWEST) {
+            confirmations.plan();
+        }
+        long now = ticker.nanos();
+        behindSince = freshness == Freshness.BEHIND ? OptionalLong.of(behindSince.orElse(now)) : OptionalLong.empty();
+        if (now - behindSince.orElse(now) >= MOST_BEHIND.toNanos()) {
+            accounts.doubts().addAll();
+            accounts.forgetVerified();
+            sessions.endUnless(_ -> false, BEHIND);
+        }
+    }
+
     private void end(AccountId account, boolean isKnown) {
         if (!isKnown || !endRevoked(account::equals)) {
-            accounts.doubtTokens(account);
+            accounts.doubts().add(account);
+            accounts.forgetVerified(); // One may have been accepted since the event.
+            confirmations.plan();
             sessions.endUnless(who -> !who.account().equals(account), UNCONFIRMED);
         }
     }
@@ -79,5 +125,10 @@ record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements Bu
         } catch (UnavailableException unreadable) {
             return false;
         }
+    }
+
+    @Override
+    public void close() {
+        lane.close();
     }
 }

@@ -8,6 +8,7 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.node.metrics.LoginCounts;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.security.AddressPolicy;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.AppPasswords;
@@ -103,8 +104,10 @@ final class GuessingTest {
         node.log.hasMajority = false;
         node.log.isolation = Optional.of("no majority is in sight");
 
-        new Revocations(node.accounts, sessions).told(new CredentialRevoked(login.account()));
-        await().atMost(Duration.ofMinutes(1)).until(() -> session.ended().isPresent());
+        try (Revocations revocations = new Revocations(node.accounts, sessions, Ticker.system())) {
+            revocations.told(new CredentialRevoked(login.account()));
+            await().atMost(Duration.ofMinutes(1)).until(() -> session.ended().isPresent());
+        }
 
         assertThat(logins.recognize(login.account(), login.credential())).isInstanceOf(LoginOutcome.Unavailable.class);
     }

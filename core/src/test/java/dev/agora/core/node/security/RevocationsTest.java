@@ -7,6 +7,7 @@ import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.store.AbsentStore;
@@ -40,12 +41,14 @@ final class RevocationsTest {
         revocations = new Revocations(
                 new ReplicatedAccounts(
                         replica, node.writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD, () -> false),
-                sessions);
+                sessions,
+                Ticker.system());
         replica.leaveAfter(0);
     }
 
     @AfterEach
     void stop() {
+        revocations.close();
         node.close();
     }
 
