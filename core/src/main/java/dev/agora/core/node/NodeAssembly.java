@@ -55,7 +55,6 @@ import dev.agora.core.raft.RaftSurroundings;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.PrivateFiles;
-import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.raft.log.ReplicaCheck;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.role.AccountPurge;
@@ -71,14 +70,12 @@ import dev.agora.core.session.Sessions;
 import dev.agora.core.store.blob.Blobs;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.rocks.RocksStore;
-import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.write.FormatKeeper;
 import dev.agora.core.store.write.JobKeeper;
 import dev.agora.core.store.write.OperationWriter;
 import dev.agora.core.wire.jmap.JmapService;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -148,7 +145,7 @@ public final class NodeAssembly {
             node.startsAgain("a node that had this address before still has its id, " + identity.node());
             return node;
         }
-        RocksStore store = closing.add("store", openStore(disk, directory));
+        RocksStore store = closing.add("store", StoreOpening.open(disk, directory, relay, clock));
         TlsMaterial first = tls.get();
         RaftSurroundings around =
                 new RaftSurroundings(cluster.rpcListen(), directory, check, first, membership, store, sources);
@@ -189,24 +186,6 @@ public final class NodeAssembly {
                 replication.raft().rpc(),
                 sources,
                 new EpochFile(directory.path()));
-    }
-
-    private RocksStore openStore(DataDisk disk, DataDirectory directory) throws IOException {
-        Path path = directory.path().resolve(DataDirectory.STORE);
-        try {
-            return disk.open(() -> RocksStore.open(path, relay));
-        } catch (StoreException failed) {
-            if (!failed.isDamaged()) {
-                throw failed;
-            }
-            Path aside = SetAside.damaged(directory.path(), path, clock.instant());
-            log.warn(
-                    "{}: it is kept in {} and built again from this node's log and snapshot",
-                    failed.getMessage(),
-                    aside);
-            directory.loss().setAside(aside, String.valueOf(failed.getMessage()));
-            return disk.open(() -> RocksStore.open(path, relay));
-        }
     }
 
     /** False when the directory was given another node id. @throws IllegalStateException when the node must not run */

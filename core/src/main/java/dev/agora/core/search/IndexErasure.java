@@ -7,6 +7,7 @@ import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.Store;
+import dev.agora.core.store.row.StoredAccount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
@@ -87,13 +89,18 @@ final class IndexErasure {
     }
 
     private void removeGone(WordIndex open, AccountId account) throws IOException {
-        if (store.read(reads -> reads.account(account)).isEmpty()) {
+        Optional<StoredAccount> stored = store.read(reads -> reads.account(account));
+        if (stored.isEmpty()) {
             open.remove(account);
             removed.accept(account);
             return;
         }
-        Iterator<List<EmailId>> portions =
-                open.emails(account).gather(Gatherers.windowFixed(Portion.SIZE)).iterator();
+        // After a power cut the store may lack the newest messages, until a leader has it apply them again.
+        long newest = stored.get().counters().email();
+        Iterator<List<EmailId>> portions = open.emails(account)
+                .filter(email -> email.value() <= newest)
+                .gather(Gatherers.windowFixed(Portion.SIZE))
+                .iterator();
         while (portions.hasNext()) {
             List<EmailId> indexed = portions.next();
             Set<EmailId> gone = new HashSet<>(indexed);

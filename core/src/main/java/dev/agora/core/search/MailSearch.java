@@ -22,6 +22,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,6 +121,16 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         var _ = lane.after(start, this::follow);
         var _ = lane.every(BETWEEN_SAVES, this::save);
         var _ = checks.every(BETWEEN_CHECKS, this::verify);
+    }
+
+    /** Deletes the files of a closed index. The folder stays, for it may be a link or a mount, and so does its {@link Quarantine}. */
+    public static void discard(Path folder) throws IOException {
+        if (DurableFiles.exists(folder)) {
+            for (Path file : DurableFiles.entries(folder, "{segments,pending_segments,_}*")) {
+                Files.delete(file);
+            }
+            DurableFiles.sync(folder);
+        }
     }
 
     /** From now on, reads only the accounts that are searched while {@code isShort} says so: the backlog of an import would fill the disk. */
@@ -279,14 +290,16 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
 
     /** Reads a portion of the accounts that wait; whether there are more. */
     private boolean readSome() throws IOException {
+        WordIndex open = index;
+        if (open != null && open.isOpen()) {
+            unread.look(open);
+        }
         int read = 0;
         while (read < Portion.SIZE) {
             AccountId account = next();
             if (account == null) {
-                WordIndex open = index;
                 if (open != null && open.isOpen()) {
                     open.prepare();
-                    unread.look(open);
                 }
                 return false;
             }
@@ -349,7 +362,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             isBegun = false; // What was not saved is lost.
             open.close();
             if (open.isDamaged()) {
-                DurableFiles.deleteTree(folder);
+                discard(folder);
             }
         }
         WordIndex next = openOrRebuild();
@@ -381,7 +394,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 | InternalError // A bad sector of a mapped file.
                 | IllegalArgumentException unusable) {
             log.warn("the search index in {} cannot be used ({}): it is made anew", folder, unusable.toString());
-            DurableFiles.deleteTree(folder);
+            discard(folder);
             return WordIndex.open(folder);
         }
     }

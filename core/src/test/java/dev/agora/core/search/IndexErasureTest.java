@@ -3,6 +3,7 @@ package dev.agora.core.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
@@ -108,6 +109,24 @@ final class IndexErasureTest extends OnSearchIndex {
 
         awaitErased("zyxwvu");
         await().atMost(Duration.ofSeconds(30)).until(() -> Files.notExists(folder.resolve("search/erasing")));
+    }
+
+    @Test
+    void keepsMailThatTheStoreHasYetToApplyAgain() {
+        store("Subject: one\n\nharbour");
+        assertThat(find(Words.Field.TEXT, "harbour")).containsExactly(1L);
+        search.close();
+
+        try (SingleNodeMail earlier = new SingleNodeMail(folder.resolve("earlier"));
+                MailSearch erasing = new MailSearch(
+                        folder.resolve("search"), earlier.store, _ -> Optional.empty(), Duration.ofDays(1))) {
+            earlier.write(new Command.CreateAccount("anna", "hash"));
+            erasing.erase();
+            await().atMost(Duration.ofSeconds(30)).until(() -> Files.notExists(folder.resolve("search/erasing")));
+        }
+
+        search = search();
+        assertThat(find(Words.Field.TEXT, "harbour")).containsExactly(1L);
     }
 
     private void awaitErased(String word) {

@@ -12,6 +12,7 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.SetAside;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,6 +181,30 @@ final class SearchRecoveryTest {
 
             try (MailSearch search = search(node, source(node))) {
                 await().atMost(LONG).until(() -> finds(search, account, "harbour"));
+            }
+        }
+    }
+
+    @Test
+    void asksForMissingBytesAgainBeforeItsBacklogIsDone() {
+        try (SingleNodeMail node = new SingleNodeMail(data)) {
+            AccountId account = accountWith(node, "harbour");
+            try (MailSearch blind = search(node, _ -> Optional.empty())) {
+                assertThat(finds(blind, account, "harbour")).isFalse();
+            }
+            node.fill(account, 2 * Portion.SIZE, number -> "\r\nbacklog " + number);
+            CompletableFuture<EmailId> askedAgain = new CompletableFuture<>();
+            MessageSource endless = email -> {
+                if (email.id().value() == 1) {
+                    askedAgain.complete(email.id());
+                } else if (email.id().value() == 2 * Portion.SIZE) {
+                    var _ = Deadline.endsWithin(LONG.multipliedBy(2), askedAgain);
+                }
+                return node.bodies.readIntact(email);
+            };
+
+            try (MailSearch _ = search(node, endless)) {
+                assertThat(askedAgain).succeedsWithin(LONG);
             }
         }
     }

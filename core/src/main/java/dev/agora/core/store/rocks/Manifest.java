@@ -27,8 +27,8 @@ final class Manifest {
     /** Of a record: checksum 4, length 2, type 1. The checksum covers the type and the content. */
     private static final int HEAD_BYTES = 7;
 
-    /** RocksDB's defaults: it begins a new MANIFEST when the present one has this size and has grown by this share. */
-    private static final long USUAL_BYTES = 1L << 30;
+    /** RocksDB begins a new MANIFEST when the present one has this size and has grown by this share. Its default is 1 GiB, and writes wait while a snapshot copies the file. */
+    static final long USUAL_BYTES = 8L << 20;
 
     private static final int USUAL_GROWTH_PERCENT = 500;
 
@@ -76,7 +76,8 @@ final class Manifest {
             }
             return true;
         } catch (NoSuchFileException lost) {
-            return false;
+            // RocksDB may have begun a new one meanwhile.
+            return !db.getLiveFiles(false).files.equals(live.files) && isSound();
         } catch (FileSystemException notOpened) {
             throw new RocksDBException(notOpened.toString());
         } catch (IOException badSector) {

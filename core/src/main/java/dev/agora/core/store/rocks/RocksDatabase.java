@@ -74,6 +74,7 @@ final class RocksDatabase {
                 .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
                 .setMaxBackgroundJobs(BACKGROUND_JOBS)
+                .setMaxManifestFileSize(Manifest.USUAL_BYTES)
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(REPORT_BYTES)
                 .setStatsDumpPeriodSec(0)

@@ -1,5 +1,6 @@
 package dev.agora.core.store.rocks;
 
+import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -67,9 +68,7 @@ final class StoreDirectory implements AutoCloseable {
                     null);
         }
         Path pointer = root.resolve(ACTIVE);
-        String active = DurableFiles.exists(pointer)
-                ? Files.readString(pointer, StandardCharsets.ISO_8859_1).strip()
-                : FIRST;
+        String active = DurableFiles.exists(pointer) ? read(pointer).strip() : FIRST;
         List<String> present = databases(root);
         if (!present.contains(active) && !(present.isEmpty() && active.equals(FIRST))) {
             throw new StoreException(
@@ -141,8 +140,20 @@ final class StoreDirectory implements AutoCloseable {
     /** The format that is noted; 0 when none is, or the note cannot be read: then the database's own row tells. */
     private static int format(Path root) throws IOException {
         Path file = root.resolve(FORMAT);
-        String noted = DurableFiles.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        String noted = DurableFiles.exists(file) ? read(file) : "";
         return noted.matches("\\d{1,9}") ? Integer.parseInt(noted) : 0;
+    }
+
+    /** A file with a bad sector counts as empty. */
+    private static String read(Path file) throws IOException {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException failed) {
+            if (Files.isRegularFile(file) && BadSectors.haveCaused(failed, file)) {
+                return "";
+            }
+            throw failed;
+        }
     }
 
     /** Refuses a directory in which another format is noted. @throws StoreException with both formats and the remedy */

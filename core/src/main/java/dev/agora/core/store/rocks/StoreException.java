@@ -15,11 +15,13 @@ import org.rocksdb.Status;
 public final class StoreException extends UnavailableException {
     private static final long serialVersionUID = 1L;
 
+    private static final String BAD_SECTOR =
+            "(\\d+\\.(?:sst|blob|log)|MANIFEST-\\d+|CURRENT|IDENTITY): Input/output error";
     /** RocksDB calls a bad sector and a lost file errors of I/O, as it does those that pass. */
     private static final Pattern LOST = Pattern.compile(
-            "(pread|read|reading|size)\\b.*/(\\d+\\.(sst|blob)|MANIFEST-\\d+): (No such file|Input/output error)");
+            "(pread|read|reading|size)\\b.*/((\\d+\\.(sst|blob)|MANIFEST-\\d+): No such file|" + BAD_SECTOR + ")");
 
-    private static final Pattern UNREAD = Pattern.compile("/(\\d+\\.(?:sst|blob)|MANIFEST-\\d+): Input/output error");
+    private static final Pattern UNREAD = Pattern.compile("/" + BAD_SECTOR);
 
     private final boolean damaged;
     private final boolean full;

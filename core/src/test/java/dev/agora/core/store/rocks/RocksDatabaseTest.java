@@ -165,6 +165,23 @@ class RocksDatabaseTest {
         }
     }
 
+    @Test
+    void boundsTheManifest(@TempDir Path folder) throws IOException {
+        RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
+        try {
+            // The MANIFEST notes the first and the last key of each file, so this stands for weeks of mail.
+            for (int round = 0; round < 150; round++) {
+                database.put(Table.EMAILS, new byte[50_000], new byte[0]);
+                database.flush();
+            }
+        } finally {
+            database.close();
+        }
+
+        assertThat(Files.size(Damage.manifest(folder))).isLessThan(14_000_000);
+        RocksDatabase.open(folder, new SpaceWait()).close();
+    }
+
     /** Writes one file of so many messages, in place of those before. */
     private void write(RocksDatabase database, int messages) {
         for (int key = 0; key < messages; key++) {
