@@ -99,6 +99,13 @@ public final class StartChecks {
 
     private static void requireData(AgoraConfig config) throws IOException {
         DirectoryCheck.require(config.dataPath());
+        List<String> elsewhere = DirectoryCheck.partsElsewhere(config.dataPath());
+        if (!elsewhere.isEmpty()) {
+            log.warn(
+                    "{} in {} is a link or a mount, so recovery may fail and mail may be missed: stop the node, move it back, and link or mount data.path as a whole",
+                    elsewhere,
+                    config.dataPath());
+        }
         RocksStore.requireReadable(config.dataPath().resolve(DataDirectory.STORE));
         boolean pathWasMade = config.effective().stream()
                 .anyMatch(setting ->

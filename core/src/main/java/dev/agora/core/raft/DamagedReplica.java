@@ -39,9 +39,14 @@ final class DamagedReplica {
      * Empty when no other node has sound data.
      */
     Optional<String> objectionToEpoch() {
-        Optional<String> check = Optional.of("reads its whole store before the cluster goes on from it")
-                .filter(_ -> applier.isCheckDue() && hasSoundPeer());
-        return unfitness().or(() -> check);
+        if (!hasSoundPeer()) {
+            return Optional.empty();
+        }
+        return unfitness()
+                .or(replica::prepareEpoch)
+                .or(() -> Optional.of("reads its whole store before the cluster goes on from it")
+                        .filter(_ -> applier.isCheckDue()))
+                .or(this::unfitness); // The check may have ended meanwhile.
     }
 
     /** That this replica is damaged while another one is not, with the remedies. */

@@ -25,6 +25,7 @@ import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.raft.recovery.Standing.Stage;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.UnavailableException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -256,6 +257,20 @@ final class Replica {
                     division,
                     PeerNames.peerId(successor)::equals,
                     "its store is damaged, and that of node " + successor.node() + " is sound");
+        }
+    }
+
+    /** Gives a closed replica the state that an epoch would begin with. Returns why it cannot. */
+    Optional<String> prepareEpoch() {
+        try {
+            if (!running) {
+                new EpochOpening(directory, applier).prepare();
+            }
+            return Optional.empty();
+        } catch (IOException | UnavailableException failed) {
+            return Optional.of(
+                    "cannot read its snapshot, so the cluster does not go on from it; see 'agora cluster recover': "
+                            + failed.getMessage());
         }
     }
 

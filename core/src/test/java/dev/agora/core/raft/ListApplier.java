@@ -32,6 +32,7 @@ final class ListApplier implements LogApplier {
     private volatile Optional<String> damage = Optional.empty();
 
     volatile boolean isCheckDue;
+    volatile Runnable onInstall = () -> {};
 
     /** Runs for each entry that Ratis passes, also for one that it only replays. */
     volatile Runnable onEntry = () -> {};
@@ -205,6 +206,7 @@ final class ListApplier implements LogApplier {
         }
         Files.copy(directory.resolve("list"), file, StandardCopyOption.REPLACE_EXISTING);
         load();
+        onInstall.run();
         return true;
     }
 }

@@ -391,6 +391,34 @@ class RecoveryIT {
         }
     }
 
+    @Test
+    void checksTheSnapshotOfACopyWithoutAStoreBeforeTheClusterGoesOnFromIt() throws IOException {
+        try (TestCluster cluster = three(2)) {
+            cluster.commit("one");
+            cluster.awaitEntries("one");
+            int longest = leader(cluster);
+            int sound = longest % 3 + 1;
+            int wiped = 6 - longest - sound;
+            cluster.stop(sound);
+            cluster.commit("two", "three", "four");
+            cluster.stop(wiped);
+            cluster.stop(longest);
+            Files.delete(home.resolve("n" + longest + "/store/list"));
+            for (int id : List.of(longest, sound)) {
+                copy(home.resolve("n" + id), home.resolve("moved-" + id));
+                cluster.start(id, "moved-" + id, SEEDS);
+            }
+            ListApplier applier = node(cluster, longest).applier();
+            applier.onInstall = () -> applier.isCheckDue = true;
+            cluster.start(wiped, "wiped", SEEDS);
+
+            awaitWords(cluster, longest, "reads its whole store");
+
+            applier.isCheckDue = false;
+            cluster.awaitEntries("one", "two", "three", "four");
+        }
+    }
+
     static void awaitWords(TestCluster cluster, int id, String words) {
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(
@@ -406,7 +434,11 @@ class RecoveryIT {
     }
 
     private TestCluster three() throws IOException {
-        TestCluster cluster = new TestCluster(home, 1000);
+        return three(1000);
+    }
+
+    private TestCluster three(int snapshotEntries) throws IOException {
+        TestCluster cluster = new TestCluster(home, snapshotEntries);
         for (int id = 1; id <= 3; id++) {
             cluster.start(id, "n" + id, SEEDS);
         }

@@ -156,14 +156,24 @@ final class Appends implements AutoCloseable {
             progress.done(arrivals.size(), 0);
             return;
         }
+        Place place = withoutDeleted(batch.place);
         for (int index = 0; index < arrivals.size(); index++) { // One of them is refused, so all were.
-            switch (append(batch.place, List.of(arrivals.get(index)))) {
+            switch (append(place, List.of(arrivals.get(index)))) {
                 case OperationResult.Appended _ -> progress.done(1, 0);
                 case OperationResult.Refused(Reason reason, String text)
                 when reason != Reason.EXISTS -> progress.leftOut(sources.get(index), text);
                 case OperationResult _ -> progress.done(0, 1);
             }
         }
+    }
+
+    /** A user may delete one mailbox of several meanwhile. The mail belongs in the others all the same. */
+    private Place withoutDeleted(Place place) {
+        List<MailboxId> left = target.store()
+                .read(reads -> place.mailboxes.stream()
+                        .filter(mailbox -> reads.mailbox(place.account, mailbox).isPresent())
+                        .toList());
+        return left.isEmpty() ? place : new Place(place.account, left);
     }
 
     private OperationResult append(Place place, List<Arrival> arrivals) throws IOException {

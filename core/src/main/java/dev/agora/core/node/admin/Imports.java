@@ -166,6 +166,10 @@ final class Imports implements AutoCloseable {
     }
 
     private synchronized String run(DirectoryImport work, UnusedReplica replica) throws IOException {
+        if (!writer.catchUp()) { // By an old history, mail that was deleted since would count as new.
+            throw new IOException(
+                    "this node has not caught up with the cluster: try again when 'agora cluster explain' finds nothing wrong");
+        }
         LogStatus status = replicated.status();
         boolean isOwn = status.cluster().filter(replica.cluster()::equals).isPresent();
         Optional<History> own = isOwn ? Optional.of(store.history()) : Optional.empty();

@@ -14,6 +14,7 @@ import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Starts the large blobs of one node, in {@code blobs} of its data directory, and the repair of the small ones in its store. */
 public final class MessageBlobs {
@@ -42,7 +43,10 @@ public final class MessageBlobs {
                 writer,
                 frontEnd(config, raft));
         BlobSettings settings = BlobSettings.standard(timeout, timeout.multipliedBy(SILENT_CALLS));
-        Blobs blobs = closing.add("blobs", new Blobs(files, replica, settings, sources, raft::isInGroup));
+        // After a power cut, a member's rows may lack blobs until it has caught up.
+        BooleanSupplier listsAll =
+                () -> raft.isInGroup() && raft.readiness().now().isJoined();
+        Blobs blobs = closing.add("blobs", new Blobs(files, replica, settings, sources, listsAll));
         replication.store().onBlobs(blobs);
         replication
                 .store()

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -49,6 +50,21 @@ public final class DirectoryCheck {
         for (Path entry : entries) {
             requireOwn(directory, entry);
         }
+    }
+
+    /** The parts of a data directory that are links, or lie on another device. The node cannot move those when it sets its data aside. */
+    public static List<String> partsElsewhere(Path path) throws IOException {
+        List<String> parts = new ArrayList<>();
+        for (String name :
+                List.of(DataDirectory.RAFT, DataDirectory.STORE, DataDirectory.SEARCH, "blobs", SetAside.ASIDE)) {
+            Path part = path.resolve(name);
+            if (Files.isSymbolicLink(part)
+                    || (Files.exists(part)
+                            && !Files.getAttribute(part, "unix:dev").equals(Files.getAttribute(path, "unix:dev")))) {
+                parts.add(name);
+            }
+        }
+        return parts;
     }
 
     private static void requireRoomFor(Path path) throws IOException {

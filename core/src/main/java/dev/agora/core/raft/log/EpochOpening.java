@@ -30,6 +30,14 @@ public final class EpochOpening {
         this.applier = applier;
     }
 
+    /** Puts the snapshot in the place of an empty state, as {@link #begin} would, so that it can be checked first. */
+    public void prepare() throws IOException {
+        if (applier.lastApplied().index() == 0) {
+            var _ = LogReplay.installSnapshot(
+                    directory.group(directory.identity().replica().orElseThrow()), applier);
+        }
+    }
+
     /** Begins {@code epoch}; blocks while the state is copied. @throws IOException when the log cannot be read or the disk is full */
     public void begin(long epoch, Instant now) throws IOException {
         ClusterEpoch before = directory.identity().replica().orElseThrow();

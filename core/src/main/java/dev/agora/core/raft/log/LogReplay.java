@@ -14,14 +14,7 @@ final class LogReplay {
 
     /** Brings {@code applier} to the last entry that can be read in the directory of a group. False when it may hold more: behind damage, or in a snapshot of another history. */
     static boolean run(Path group, LogApplier applier) throws IOException {
-        boolean isWhole = true;
-        Optional<Path> snapshot = CheckpointStorage.newest(group.resolve("sm"));
-        if (snapshot.isPresent()
-                && CheckpointStorage.at(snapshot.get()).getIndex()
-                        > applier.lastApplied().index()) {
-            isWhole = applier.install(snapshot.get());
-        }
-
+        boolean isWhole = installSnapshot(group, applier);
         for (LogInspection.Segment segment : LogInspection.segments(group)) {
             if (segment.end().orElse(Long.MAX_VALUE) > applier.lastApplied().index()) {
                 List<LogEntryProto> entries = new ArrayList<>();
@@ -32,6 +25,14 @@ final class LogReplay {
             }
         }
         return isWhole;
+    }
+
+    /** Installs the group's snapshot if it is newer than the state. False when it is of another history. */
+    static boolean installSnapshot(Path group, LogApplier applier) throws IOException {
+        Optional<Path> newer = CheckpointStorage.newest(group.resolve("sm"))
+                .filter(snapshot -> CheckpointStorage.at(snapshot).getIndex()
+                        > applier.lastApplied().index());
+        return newer.isEmpty() || applier.install(newer.get());
     }
 
     private static void apply(LogEntryProto entry, LogApplier applier) {

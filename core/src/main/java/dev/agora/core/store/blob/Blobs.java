@@ -56,8 +56,8 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     private final Repeats failedReads = new Repeats(Duration.ofSeconds(10));
     private final AtomicBoolean isSweeping = new AtomicBoolean();
-    /** Serves other nodes at once, and lists its blobs for joiners while it {@code isInGroup}. {@link #start} does the rest. */
-    public Blobs(BlobFiles files, Replica replica, BlobSettings settings, Sources sources, BooleanSupplier isInGroup) {
+    /** Serves other nodes at once, and lists its blobs for joiners while it {@code listsAll}. {@link #start} does the rest. */
+    public Blobs(BlobFiles files, Replica replica, BlobSettings settings, Sources sources, BooleanSupplier listsAll) {
         this.files = files;
         this.store = replica.own;
         this.settings = settings;
@@ -67,7 +67,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.sweeper = new BlobSweeper(files, store, replica.log, replica.writer, sources.clock(), settings);
         new BlobServer(files, settings.callTimeout(), threads).serve(replica.rpc);
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout(), threads);
-        prefetch.serve(store, isInGroup);
+        prefetch.serve(store, listsAll);
         this.scrub = new BlobScrub(store, sources.clock().instant(), this::scrub);
         this.cached = replica.frontEnd
                 .map(front -> new CachedFiles(files, front.mostBytes))

@@ -26,7 +26,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An import that is run again when the cluster has forgotten the fingerprints of the first one. */
+/** An import into a cluster that has moved on: it has forgotten fingerprints or leaders, or has deleted a mailbox. */
 class LateImportTest {
     private static final String ANN = "ann@example.org";
 
@@ -72,6 +72,22 @@ class LateImportTest {
                     .as("a restore")
                     .startsWith("nothing was taken");
             assertThat(work.ofAnyAge().run(old, Optional.of(later))).startsWith("1 accounts made");
+        }
+    }
+
+    @Test
+    void storesMailInItsOtherMailboxWhenOneIsDeletedMeanwhile() throws IOException {
+        try (SingleNodeMail old = new SingleNodeMail(home.resolve("old"))) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            old.deliver(ANN, "labelled");
+            change(old, 1, new Command.Change.CopyTo(mailbox(old, "Archive")));
+        }
+        try (SingleNodeMail kept = new SingleNodeMail(home.resolve("kept"))) {
+            kept.log.before(
+                    Command.Append.class,
+                    () -> kept.log.commitElsewhere(new Command.DeleteMailbox(ann(kept), "Archive")));
+
+            assertThat(run(kept)).contains("1 messages stored");
         }
     }
 

@@ -319,6 +319,14 @@ class UnfinishedRestoreIT {
         assertThat(UnusedReplica.awaitsImport(aside)).isFalse();
     }
 
+    @Test
+    void importsNothingBeforeItHasCaughtUp() {
+        node.log.confirmsNoReads = true;
+
+        assertThatThrownBy(() -> imports.merge(backupOfAnn(), FORMER, Progress.NONE))
+                .hasMessageContaining("has not caught up");
+    }
+
     private void setBobAside() throws IOException {
         Path aside = home.resolve("data/aside/former");
         try (DataDirectory directory =

@@ -73,4 +73,12 @@ class DirectoryCheckTest {
         assertThatThrownBy(() -> DirectoryCheck.require(path))
                 .hasMessageContainingAll("/modules/data is on a read-only disk", "mount it writable");
     }
+
+    @Test
+    void namesAPartThatIsALinkAlsoWhenItsDiskIsMissing() throws IOException {
+        Files.createDirectory(home.resolve("store"));
+        Files.createSymbolicLink(home.resolve("raft"), home.resolve("unmounted"));
+
+        assertThat(DirectoryCheck.partsElsewhere(home)).containsExactly("raft");
+    }
 }
