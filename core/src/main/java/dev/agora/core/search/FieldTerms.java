@@ -15,6 +15,8 @@ final class FieldTerms extends TokenStream {
     private BytesRef plain = new BytesRef();
     private BytesRef marked = new BytesRef();
     private boolean isMarkedNext;
+    /** Where the next term begins in a long word; 0 at any other word. */
+    private int offset;
 
     /** With {@code isMarking}, a word that the text has in other letters comes a second time, marked. */
     FieldTerms(boolean isMarking) {
@@ -29,18 +31,24 @@ final class FieldTerms extends TokenStream {
         plain = vocabulary.prefix();
         marked = vocabulary.marked().prefix();
         isMarkedNext = false;
+        offset = 0;
         words.over(text);
     }
 
     @Override
     public boolean incrementToken() {
-        if (!isMarkedNext && !words.next()) {
+        boolean isNewWord = !isMarkedNext && offset == 0;
+        if (isNewWord && !words.next()) {
             return false;
         }
-        step.setPositionIncrement(isMarkedNext ? 0 : 1);
+        step.setPositionIncrement(isNewWord ? 1 : 0);
         term.copyBytes(isMarkedNext ? marked : plain);
-        term.append(words.term());
+        int left = words.term().length - offset;
+        term.append(words.term().bytes, offset, Math.min(left, Vocabulary.LONGEST));
         isMarkedNext = !isMarkedNext && isMarking && words.isChanged();
+        if (!isMarkedNext) {
+            offset = left > Vocabulary.LONGEST ? offset + Vocabulary.STRIDE : 0;
+        }
         return true;
     }
 

@@ -7,7 +7,7 @@ import org.apache.lucene.util.BytesRef;
  * {@code smith} is a term of {@code john.smith@example.org} (ADR 93). Confined to one thread.
  */
 final class TermStream {
-    /** Longer runs of letters are cut into terms; an index takes terms of 32 KiB. */
+    /** Longer runs of letters are cut, which bounds the buffer. */
     static final int LONGEST = 8_000;
 
     private final BytesRef term = new BytesRef(LONGEST * Sign.MOST_OCTETS);

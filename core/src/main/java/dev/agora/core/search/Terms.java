@@ -1,6 +1,5 @@
 package dev.agora.core.search;
 
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Takes text apart into the terms that the index has, see {@link TermStream}. Safe for all threads. */
@@ -9,10 +8,6 @@ final class Terms {
 
     /** One term and where it stands in the text. */
     record Term(String text, int start, int end) {}
-
-    static List<Term> of(String text) {
-        return stream(text).toList();
-    }
 
     /** Reads each term when it is asked for. */
     static Stream<Term> stream(String text) {

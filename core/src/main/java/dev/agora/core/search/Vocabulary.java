@@ -10,6 +10,11 @@ import org.apache.lucene.util.BytesRefBuilder;
  * @param isMarked whether these are the words that a message has in other letters, as {@code cafe} for {@code café}; those are in both vocabularies
  */
 record Vocabulary(AccountId account, boolean isMarked) {
+    /** The most octets of a word in one term. The memory of Lucene's merges can grow with the square of this (ADR 116). */
+    static final int LONGEST = 64;
+    /** A longer word has a term from each so many octets on. So any part of this length is in one of them. */
+    static final int STRIDE = LONGEST / 2;
+
     private static final int DIGIT_BITS = 7;
     private static final int MORE = 1 << DIGIT_BITS;
 
@@ -28,7 +33,7 @@ record Vocabulary(AccountId account, boolean isMarked) {
         return term("");
     }
 
-    /** The term of a word. */
+    /** The first term of a word. */
     BytesRef term(String word) {
         BytesRefBuilder term = new BytesRefBuilder();
         long rest = (account.value() << 1) | (isMarked ? 1 : 0);
@@ -36,7 +41,8 @@ record Vocabulary(AccountId account, boolean isMarked) {
             term.append((byte) (rest | MORE));
         }
         term.append((byte) rest);
-        term.append(new BytesRef(word));
+        BytesRef octets = new BytesRef(word);
+        term.append(octets.bytes, 0, Math.min(octets.length, LONGEST));
         return term.get();
     }
 }

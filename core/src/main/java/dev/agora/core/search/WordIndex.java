@@ -56,7 +56,7 @@ final class WordIndex implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(WordIndex.class);
 
     /** To be raised when messages have other terms or fields than before: an index of another format is made anew. */
-    private static final String FORMAT = "14";
+    private static final String FORMAT = "15";
 
     private static final String FORMAT_KEY = "format";
     private static final String POSITION = "position";
@@ -360,7 +360,10 @@ final class WordIndex implements AutoCloseable {
     }
 
     private static List<String> terms(Words text) {
-        return Terms.of(text.text()).stream().map(Terms.Term::text).toList();
+        return Terms.stream(text.text())
+                .limit(WordQueries.MOST_TERMS)
+                .map(Terms.Term::text)
+                .toList();
     }
 
     private FoundEmails found(AccountId account, List<Query> all) {

@@ -1,6 +1,9 @@
 package dev.agora.core.search;
 
 import dev.agora.core.model.LinearText;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import org.apache.lucene.index.Term;
@@ -15,8 +18,9 @@ import org.apache.lucene.util.BytesRef;
 final class WordQueries {
     private static final List<Words.Field> PARTS_OF_TEXT = List.of(
             Words.Field.FROM, Words.Field.TO, Words.Field.CC, Words.Field.BCC, Words.Field.SUBJECT, Words.Field.BODY);
-    private static final int MOST_TERMS = 50;
-    private static final int LONGEST_PART = 100;
+    /** Lucene refuses long questions; the beginning narrows enough. */
+    static final int MOST_TERMS = 50;
+
     private static final int ASCII = 0x80;
 
     /** The fields that are looked through for parts of words. */
@@ -27,33 +31,34 @@ final class WordQueries {
     /** Whether a text with these terms is one word of US-ASCII. Such a text is in each message with the word, unless the word has other letters there. */
     static boolean isPlainWord(String text, List<String> terms) {
         return terms.equals(List.of(LinearText.lower(text)))
-                && text.length() <= LONGEST_PART
+                && text.length() <= Vocabulary.STRIDE
                 && text.chars().allMatch(letter -> letter < ASCII);
     }
 
     /** Finds messages with these terms one after another, of which the first and the last may be parts of longer ones, and those of an unknown text. */
-    static Query any(Vocabulary among, Words.Field where, List<String> all) {
-        // Lucene refuses long questions; the beginning narrows enough.
-        List<String> terms = all.subList(0, Math.min(all.size(), MOST_TERMS));
+    static Query any(Vocabulary among, Words.Field where, List<String> terms) {
         BooleanQuery.Builder any = new BooleanQuery.Builder().add(new TermQuery(EmailDocument.UNKNOWN), Occur.SHOULD);
         for (Words.Field field : where == Words.Field.TEXT ? OF_TEXT : Set.of(where)) {
             BooleanQuery.Builder each = new BooleanQuery.Builder();
             for (int at = 0; at < terms.size(); at++) {
                 String term = terms.get(at);
-                boolean isLong = term.length() > LONGEST_PART;
+                String part = beginning(term);
                 each.add(
                         new PartOfTerm(
                                 field.name(),
-                                new PartOfTerm.Part(
-                                        among,
-                                        isLong ? term.substring(0, LONGEST_PART) : term,
-                                        at > 0,
-                                        at < terms.size() - 1 && !isLong)),
+                                new PartOfTerm.Part(among, part, at > 0, at < terms.size() - 1 && part.equals(term))),
                         Occur.FILTER);
             }
             any.add(each.build(), Occur.SHOULD);
         }
         return any.build();
+    }
+
+    /** As much of a word as is sure to be within one term, in whole characters. */
+    private static String beginning(String word) {
+        CharBuffer letters = CharBuffer.wrap(word);
+        var _ = StandardCharsets.UTF_8.newEncoder().encode(letters, ByteBuffer.allocate(Vocabulary.STRIDE), true);
+        return word.substring(0, letters.position());
     }
 
     /** Finds messages with these whole terms, one after another. */

@@ -11,6 +11,9 @@ public record Words(Field field, String text) {
     /** Words and phrases of one search. Each is looked for in up to six fields, and Lucene takes 1,024 clauses. */
     public static final int MOST = 170;
 
+    /** Terms of all words and phrases together. Lucene opens a reader of some kilobytes for each, in each field. */
+    public static final int MOST_TERMS = 400;
+
     /** Composes the text, as the index has all texts. */
     public Words {
         text = LinearText.composed(text);
@@ -36,9 +39,10 @@ public record Words(Field field, String text) {
         HEADERS
     }
 
-    /** Whether the text has more than {@value #MOST} words and phrases. */
+    /** Whether the text has more than {@value #MOST} words and phrases, or more than {@value #MOST_TERMS} terms. */
     public boolean areTooMany() {
-        return phrases().size() > MOST;
+        List<List<String>> phrases = phrases();
+        return phrases.size() > MOST || phrases.stream().mapToInt(List::size).sum() > MOST_TERMS;
     }
 
     /** Each word and phrase in the form in which {@link #spaced(String)} of a text that has it contains it. */

@@ -81,15 +81,15 @@ final class TermStreamTest {
     @ParameterizedTest
     @CsvSource({"ΤΗΣ, της", "ΑΘΗΝΑ, Αθήνα", "ΤΗΣ数, της数"})
     void makesOneTermOfAGreekWordInEitherCase(String capitals, String small) {
-        assertThat(Terms.of(capitals)).isEqualTo(Terms.of(small));
+        assertThat(Terms.stream(capitals).toList())
+                .isEqualTo(Terms.stream(small).toList());
     }
 
     @Test
     void cutsRunsOfLettersThatAreTooLong() {
         String letters = "a".repeat(2 * TermStream.LONGEST + 5);
 
-        assertThat(Terms.of("x " + letters + " y").stream()
-                        .map(term -> term.text().length()))
+        assertThat(Terms.stream("x " + letters + " y").map(term -> term.text().length()))
                 .containsExactly(1, TermStream.LONGEST, TermStream.LONGEST, 5, 1);
     }
 
@@ -100,7 +100,7 @@ final class TermStreamTest {
     void passesOverALongRunOfWhatOnlyClingsToWords(String clinging) {
         String text = "数 " + clinging.repeat(4_000_000) + " end";
 
-        assertThat(Terms.of(text)).extracting(Terms.Term::text).containsExactly("数", "end");
+        assertThat(Terms.stream(text).toList()).extracting(Terms.Term::text).containsExactly("数", "end");
     }
 
     private static String joined(String text) {

@@ -16,11 +16,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.lucene.document.Document;
+import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.MultiTerms;
+import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
 import org.junit.jupiter.api.Test;
@@ -130,5 +135,36 @@ final class WordIndexTest {
         }
 
         assertThatThrownBy(() -> WordIndex.open(folder)).hasMessageContaining("another version");
+    }
+
+    @Test
+    void findsEachPartOfALongWordByShortTerms() throws IOException {
+        String word = IntStream.range(100, 140).mapToObj(number -> "क" + number).collect(Collectors.joining());
+        String text = "before " + word + " after";
+        try (WordIndex index = WordIndex.open(folder)) {
+            put(index, 1, text);
+            put(index, 2, "other");
+
+            assertThat(find(index, Words.Field.BODY, '"' + text + '"')).containsExactly(1L);
+            for (int from = 0; from < text.length() - 5; from++) {
+                for (int length : List.of(6, 20, 70)) {
+                    Words part =
+                            new Words(Words.Field.BODY, text.substring(from, Math.min(text.length(), from + length)));
+                    assertThat(LongStream.of(1, 2)
+                                    .filter(index.holding(ANNA, part).may()))
+                            .as(part.text())
+                            .containsExactly(1L);
+                }
+            }
+        }
+
+        try (FSDirectory directory = FSDirectory.open(folder);
+                DirectoryReader reader = DirectoryReader.open(directory)) {
+            TermsEnum terms =
+                    MultiTerms.getTerms(reader, Words.Field.BODY.name()).iterator();
+            while (terms.next() != null) {
+                assertThat(terms.term().length).isLessThan(70);
+            }
+        }
     }
 }

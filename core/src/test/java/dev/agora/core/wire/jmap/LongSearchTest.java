@@ -20,6 +20,15 @@ final class LongSearchTest extends OnJmapNode {
         assertThat(refusal.path("description").asText()).contains("at most 170 words");
     }
 
+    @Test
+    void countsTheTermsWithinPhrases() throws IOException {
+        String filter = "{'filter':{'text':'" + "中".repeat(200) + " " + "中".repeat(200) + "%s'}}";
+
+        assertThat(node.call("Email/query", filter.formatted("")).has("ids")).isTrue();
+        assertThat(node.call("Email/query", filter.formatted("中")).path("type").asText())
+                .isEqualTo("unsupportedFilter");
+    }
+
     private JsonNode search(int words) throws IOException {
         String text =
                 IntStream.range(0, words).mapToObj(number -> "word" + number).collect(Collectors.joining(" "));

@@ -134,8 +134,8 @@ final class FilterReader {
     private static EmailFilter words(Words.Field field, JsonNode value) {
         Words words = new Words(field, text(value));
         if (words.areTooMany()) {
-            throw unsupported(
-                    "a search has at most " + Words.MOST + " words: leave some out, or quote them as a phrase");
+            throw unsupported("a search has at most " + Words.MOST + " words, or " + Words.MOST_TERMS
+                    + " with those in phrases: leave some out");
         }
         return new EmailFilter.HasWords(words);
     }
