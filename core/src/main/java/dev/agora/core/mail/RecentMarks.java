@@ -7,6 +7,8 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.write.OperationWriter;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps, for each mailbox, the UID from which on messages are {@code \Recent} (RFC 3501 §2.3.2). Sessions of one node agree on it at once. Other nodes hear of it by the log, and
@@ -21,6 +23,9 @@ final class RecentMarks {
     /** Up to which UID sessions of this node were told of messages. */
     private final Cache<Place, Long> claimed =
             Caffeine.newBuilder().maximumSize(MOST_CLAIMED).build();
+
+    /** While commits are slow, each SELECT would write the same mark again. */
+    private final Set<Command> underWay = ConcurrentHashMap.newKeySet();
 
     private record Place(AccountId account, MailboxId mailbox) {}
 
@@ -48,10 +53,15 @@ final class RecentMarks {
 
     /** See {@link MailService#announced}. */
     void announce(AccountId account, MailboxId mailbox, long next) {
-        if (stored(account, mailbox) < next) {
-            Thread.ofVirtual()
-                    .name("mail-announced")
-                    .start(() -> writer.write(new Command.Announced(account, mailbox, next)));
+        Command mark = new Command.Announced(account, mailbox, next);
+        if (stored(account, mailbox) < next && underWay.add(mark)) {
+            Thread.ofVirtual().name("mail-announced").start(() -> {
+                try {
+                    var _ = writer.write(mark);
+                } finally {
+                    underWay.remove(mark);
+                }
+            });
         }
     }
 

@@ -2,7 +2,7 @@ package dev.agora.core.store.write;
 
 import dev.agora.core.store.command.Command;
 
-/** Estimates how many messages an operation changes when it is applied. Its size does not tell: twenty bytes can copy 500 messages. Pure. See ADR 70. */
+/** Estimates the memory that applying an operation takes, counted in messages. Its size does not tell: twenty bytes can copy 500 messages. Pure. See ADR 70. */
 final class Effort {
     /** A step of a job changes no more. */
     private static final int OF_A_STEP = 500;
@@ -10,14 +10,25 @@ final class Effort {
     /** What one entry may have. All its changes are in memory together, on each replica, and again after a restart. */
     static final int MOST = OF_A_STEP + 200;
 
+    /** The least of a change of messages. Two messages can rewrite the rows of 200 mailboxes with their keywords, which is 5 MB. */
+    private static final int OF_A_CHANGE = 50;
+
+    private static final int MAILBOXES_AS_ONE = 4;
+
     private Effort() {}
 
     /** From 0, for an operation that its size bounds, to 500. */
     static int of(Command command) {
         return switch (command) {
             case Command.Continue _ -> OF_A_STEP;
-            case Command.ChangeMessages change -> Math.min(change.uids().size(), OF_A_STEP);
-            case Command.ChangeEmails change -> Math.min(change.changes().size(), OF_A_STEP);
+            case Command.ChangeMessages change -> Math.clamp(change.uids().size(), OF_A_CHANGE, OF_A_STEP);
+            case Command.ChangeEmails change -> Math.clamp(change.changes().size(), OF_A_CHANGE, OF_A_STEP);
+            case Command.Append append ->
+                Math.clamp(
+                        append.mailboxes().size() / MAILBOXES_AS_ONE,
+                        append.replaced().isPresent() ? OF_A_CHANGE : 0,
+                        OF_A_STEP);
+            case Command.Announced _ -> 1;
             case Command.Deliver deliver -> Math.clamp(deliver.recipients().size() - 1, 0, OF_A_STEP);
             case Command.IfInState conditional -> of(conditional.command());
             default -> 0;

@@ -163,6 +163,15 @@ class OperationBatcherTest {
                 .containsExactly(1, 2);
     }
 
+    @Test
+    void boundsTheSmallChangesOfOneEntry() throws Exception {
+        Command one = new Command.ChangeMessages(
+                new AccountId(1), new MailboxId(1), UidSet.of(1), new Command.Change.Expunge());
+
+        assertThat(batchesOf(Collections.nCopies(20, one).toArray(Command[]::new)))
+                .containsExactly(14, 6);
+    }
+
     private List<Integer> batchesOf(Command... commands) throws Exception {
         SlowDestination slow = new SlowDestination();
         slow.done.complete(null);
