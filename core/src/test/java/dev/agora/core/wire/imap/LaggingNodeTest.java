@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
 import dev.agora.core.notify.Feed;
 import dev.agora.core.store.command.Command;
@@ -275,6 +276,24 @@ final class LaggingNodeTest extends OneImapNode {
 
             assertThat(readUntil(socket, "c OK")).contains("* 1 RECENT");
             awaitAnnounced();
+        }
+    }
+
+    @Test
+    void takesSeenFromUnsentMailAlthoughItDoesNotShowItsOwnMark() throws IOException {
+        startImpatient();
+        node.fill(account, 1, _ -> "MIME-Version: 1.0\r\nContent-Transfer-Encoding: x-odd\r\n\r\nx");
+        try (RocksStore leader = RocksStore.open(folder.resolve("leader"), (_, _, _) -> {});
+                Socket socket = connect()) {
+            ask(socket, "a LOGIN anna secret\r\nb SELECT INBOX", "b OK");
+            node.log.leaveBehind(leader);
+
+            ask(socket, "c FETCH 1 BINARY[1]", "c NO");
+
+            assertThat(leader.read(reads -> reads.messages(account).email(new EmailId(1)))
+                            .orElseThrow()
+                            .keywords())
+                    .isEmpty();
         }
     }
 }

@@ -82,25 +82,25 @@ final class FetchCommand {
     }
 
     private void markAndTell(UidSet portion) {
-        UidSet seen = setsSeen ? markSeen(portion) : UidSet.EMPTY;
+        UidSet marked = setsSeen ? markSeen(portion) : UidSet.EMPTY;
         UidSet.Builder sent = new UidSet.Builder();
         try {
             mailbox.withContents(portion, message -> {
-                boolean isNewlySeen = seen.contains(message.row().uid());
-                if (isChanged(message.row()) && tell(message, isNewlySeen) && isNewlySeen) {
+                boolean isMarked = marked.contains(message.row().uid());
+                if (isChanged(message.row()) && tell(message, isMarked && setsSeen) && isMarked) {
                     sent.add(message.row().uid().value());
                 }
             });
         } finally {
-            unmark(seen.without(sent.build()));
+            unmark(marked.without(sent.build()));
         }
     }
 
     /** Takes {@code \Seen} from messages that could not be read, or before which the connection ended. When that fails too, the client is told that they have it. */
     private void unmark(UidSet unread) {
-        if (!unread.isEmpty()
-                && storeSeen(FlagMode.REMOVE, unread.without(seenByOthers(unread)))
-                        .isEmpty()) {
+        // Without the positions of its own write, it cannot tell its marks from those of others.
+        UidSet own = setsSeen && !unread.isEmpty() ? unread.without(seenByOthers(unread)) : unread;
+        if (!own.isEmpty() && shown(storeSeen(FlagMode.REMOVE, own)).isEmpty()) {
             Updates updates = mailbox.updates();
             mailbox.messages(unread, row -> updates.flags(row, updates.flagItems(fetch.uid(), false)));
         }
@@ -150,28 +150,31 @@ final class FetchCommand {
         return changed.build();
     }
 
-    /** Sets {@code \Seen}, and returns the messages that got it. A failure leaves them unseen: reading goes on. */
+    /** Sets {@code \Seen}, and returns the messages that may have got it. Reading goes on after a failure. */
     private UidSet markSeen(UidSet named) {
-
         UidSet unseen = changedOf(named.without(mailbox.withFlag(named, "\\Seen")));
-        Optional<List<PositionRange>> given = storeSeen(FlagMode.ADD, unseen);
+        if (unseen.isEmpty()) {
+            return unseen;
+        }
+        WriteResult<FlagsStored> result = storeSeen(FlagMode.ADD, unseen);
+        Optional<List<PositionRange>> given = shown(result);
         setsSeen = given.isPresent();
         marks = given.orElse(List.of());
         mailbox.view().know(marks);
-        return setsSeen ? unseen : UidSet.EMPTY;
+        return result instanceof WriteResult.Done<?> || result instanceof WriteResult.Unknown<?>
+                ? unseen
+                : UidSet.EMPTY;
     }
 
-    /** Returns the positions that the write gave; empty when it failed. */
-    private Optional<List<PositionRange>> storeSeen(FlagMode mode, UidSet uids) {
-        if (uids.isEmpty()) {
-            return Optional.of(List.of());
-        }
-        FlagChange change = new FlagChange(mode, Set.of("\\Seen"));
-        if (client.mail.store(client.account(), mailbox.id(), uids, change, Optional.empty())
-                        instanceof WriteResult.Done<FlagsStored> done
-                && client.showsOwn(done)) {
-            return Optional.of(done.value().own());
-        }
-        return Optional.empty();
+    private WriteResult<FlagsStored> storeSeen(FlagMode mode, UidSet uids) {
+        return client.mail.store(
+                client.account(), mailbox.id(), uids, new FlagChange(mode, Set.of("\\Seen")), Optional.empty());
+    }
+
+    /** The positions that a write gave; empty when it failed, or this node does not show it. */
+    private Optional<List<PositionRange>> shown(WriteResult<FlagsStored> result) {
+        return result instanceof WriteResult.Done<FlagsStored> done && client.showsOwn(done)
+                ? Optional.of(done.value().own())
+                : Optional.empty();
     }
 }
