@@ -13,7 +13,6 @@ import dev.agora.core.model.Reason;
 import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
-import dev.agora.core.runtime.Turns;
 import dev.agora.core.search.FoundEmails;
 import dev.agora.core.store.LostPositions;
 import dev.agora.core.store.MailReads;
@@ -26,11 +25,9 @@ import dev.agora.core.store.command.OperationResult.MessagesChanged;
 import dev.agora.core.store.row.MailboxName;
 import dev.agora.core.store.row.MailboxTree;
 import dev.agora.core.store.row.StoredAccount;
-import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.UidBlock.Bit;
 import dev.agora.core.store.write.OperationWriter;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -51,9 +48,6 @@ import org.slf4j.LoggerFactory;
 /** Mail over the replicated store: reads come from this replica as it is, and changes go through the log. Safe for all threads. */
 public final class ReplicatedMail implements MailService {
     private static final Logger log = LoggerFactory.getLogger(ReplicatedMail.class);
-
-    /** Messages that are read together, so that no snapshot of the store is held while a client takes them. */
-    private static final int PORTION = 200;
 
     /** Summaries that are read together: 20 KB of small messages, some 200 KB of large ones, half a megabyte at worst. */
     private static final int SUMMARIES = 32;
@@ -193,10 +187,10 @@ public final class ReplicatedMail implements MailService {
                 reached[0] = email.changes().last();
                 email.in(mailbox)
                         .filter(place -> email.modSeq(mailbox).isAfter(cursor.since()))
-                        .ifPresent(place -> changed.add(row(mailbox, place.uid(), email)));
-                return changed.size() < PORTION;
+                        .ifPresent(place -> changed.add(MessagePortions.row(mailbox, place.uid(), email)));
+                return changed.size() < MessagePortions.PORTION;
             });
-            boolean isComplete = changed.size() < PORTION;
+            boolean isComplete = changed.size() < MessagePortions.PORTION;
             Position upTo = isComplete ? now : reached[0];
             return new MailboxChanges(
                     info,
@@ -211,23 +205,7 @@ public final class ReplicatedMail implements MailService {
 
     @Override
     public void messages(AccountId account, MailboxId mailbox, UidSet uids, Predicate<MessageRow> visitor) {
-        UidSet left = uids;
-        Turns turns = new Turns();
-        while (!left.isEmpty()) {
-            UidSet portion = left.first(PORTION);
-            List<MessageRow> rows = store.read(reads -> {
-                List<MessageRow> read = new ArrayList<>();
-                reads.messages(account).emails(mailbox, portion, (uid, email) -> read.add(row(mailbox, uid, email)));
-                return read;
-            });
-            for (MessageRow row : rows) {
-                turns.next();
-                if (!visitor.test(row)) {
-                    return;
-                }
-            }
-            left = left.without(portion);
-        }
+        new MessagePortions(store, account, mailbox).visit(uids, visitor);
     }
 
     @Override
@@ -474,19 +452,6 @@ public final class ReplicatedMail implements MailService {
 
     private static CopiedUids copied(MessagesChanged done) {
         return new CopiedUids(done.uidValidity(), done.copied(), done.made());
-    }
-
-    private static MessageRow row(MailboxId mailbox, Uid uid, StoredEmail email) {
-        return new MessageRow(
-                uid,
-                email.id(),
-                email.thread(),
-                email.modSeq(mailbox),
-                email.flags(mailbox),
-                email.content().received(),
-                email.in(mailbox).map(StoredEmail.Membership::saved).orElse(Instant.EPOCH),
-                email.content().octets(),
-                new MessageRow.Source(email.content().blob(), email.content().header()));
     }
 
     /** Net-Unicode (RFC 5198), so that equal names have equal bytes. */

@@ -22,7 +22,8 @@ public record Envelope(
             List<Address> to,
             List<Address> cc,
             List<Address> bcc) {
-        int count() {
+        /** The number of addresses in all lists. */
+        public int count() {
             return from.size() + sender.size() + replyTo.size() + to.size() + cc.size() + bcc.size();
         }
     }

@@ -49,6 +49,8 @@ public final class MessageReads {
     /** Messages that are decoded together. One with all its keywords takes 40 KB. */
     private static final int WHOLE_ROWS = 200;
 
+    private static final int WAITING_ROWS = 64;
+
     private final StateReader state;
     private final AccountId account;
 
@@ -80,12 +82,21 @@ public final class MessageReads {
 
     /** Visits the messages that have, or had, these UIDs, in ascending order, until the visitor returns false. */
     public void emails(MailboxId mailbox, UidSet uids, EmailVisitor visitor) {
+        emails(mailbox, uids, PORTION, visitor);
+    }
+
+    /** The same for a visitor that waits for its turns. Few rows are in memory meanwhile. */
+    public void emailsInTurns(MailboxId mailbox, UidSet uids, EmailVisitor visitor) {
+        emails(mailbox, uids, WAITING_ROWS, visitor);
+    }
+
+    private void emails(MailboxId mailbox, UidSet uids, int together, EmailVisitor visitor) {
         PrimitiveIterator.OfLong all = uids.iterator();
         boolean goesOn = true;
         while (goesOn && all.hasNext()) {
             List<Uid> portion = new ArrayList<>();
             List<byte[]> keys = new ArrayList<>();
-            while (all.hasNext() && keys.size() < PORTION) {
+            while (all.hasNext() && keys.size() < together) {
                 long uid = all.nextLong();
                 portion.add(new Uid(uid));
                 keys.add(Keys.uid(account, mailbox, uid));
@@ -352,7 +363,7 @@ public final class MessageReads {
                 : uids(mailbox, uids, listed::contains);
         // The list leaves out messages with \Deleted.
         UidSet.Builder deleted = new UidSet.Builder();
-        emails(mailbox, among(mailbox, Bit.DELETED, uids), (uid, email) -> {
+        emailsInTurns(mailbox, among(mailbox, Bit.DELETED, uids), (uid, email) -> {
             turns.next();
             if (range.contains(email.content().received())) {
                 deleted.add(uid.value());

@@ -220,7 +220,7 @@ public final class AccountView {
 
     /** Visits the messages of threads in ascending order of thread and id. Copies can make a thread as long as the account. */
     public void threads(Set<ThreadId> threads, Consumer<EmailObject> visitor) {
-        Portions<EmailId> portions = new Portions<>(PORTION, ids -> {
+        Portions<EmailId> portions = new Portions<>(EmailObject.PORTION, ids -> {
             emails(ids).forEach(visitor);
             return true;
         });

@@ -7,6 +7,7 @@ import dev.agora.core.model.ThreadId;
 import dev.agora.core.store.row.Flags;
 import dev.agora.core.store.row.StoredEmail;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -34,8 +35,25 @@ public record EmailObject(
     /** Keywords that a message has at most. */
     public static final int MOST_KEYWORDS = Flags.MAX_FLAGS;
 
+    /** Messages that are read together. They may take 5 MB, in each request of an account. */
+    public static final int PORTION = 100;
+
+    private static final long ELEMENT_OCTETS = 80;
+
     /** Copies the mailboxes. */
     public EmailObject {
         mailboxes = Collections.unmodifiableSortedSet(new TreeSet<>(mailboxes));
+    }
+
+    /** About how much memory the keywords and mailboxes of these messages take. A user can make that 50 KB for each. */
+    public static long heapOctets(Collection<EmailObject> emails) {
+        long octets = 0;
+        for (EmailObject email : emails) {
+            octets += ELEMENT_OCTETS * (email.flags.size() + email.mailboxes.size());
+            for (String flag : email.flags) {
+                octets += flag.length();
+            }
+        }
+        return octets;
     }
 }

@@ -39,7 +39,7 @@ public final class FlaggedEmails {
 
     /** Reads each of them once, in no particular order. */
     public void forEach(Consumer<EmailObject> visitor) {
-        uids.forEach((mailbox, some) -> messages.emails(mailbox, some, (_, stored) -> {
+        uids.forEach((mailbox, some) -> messages.emailsInTurns(mailbox, some, (_, stored) -> {
             EmailObject email = AccountView.email(stored);
             if (email.mailboxes().stream().filter(uids::containsKey).limit(1).anyMatch(mailbox::equals)) {
                 visitor.accept(email);

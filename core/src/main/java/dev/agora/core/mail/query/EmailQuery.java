@@ -6,6 +6,7 @@ import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.FoundEmails;
 import dev.agora.core.search.WordSearch;
@@ -104,7 +105,12 @@ public final class EmailQuery {
         Optional<Position> searched =
                 wanted.isEmpty() ? Optional.empty() : mail.read(account, view -> view.state(ChangeType.EMAIL));
         Map<EmailFilter, List<FoundEmails>> found = new HashMap<>();
-        wanted.forEach(filter -> found.put(filter, find(account, filter)));
+        for (EmailFilter filter : wanted) {
+            Turns.inner().next();
+            List<FoundEmails> hits = find(account, filter);
+            workspace.take(hits.stream().mapToLong(FoundEmails::heapOctets).sum());
+            found.put(filter, hits);
+        }
         long usedBefore = workspace.used();
         return mail.read(account, view -> {
             workspace.release(workspace.used() - usedBefore); // A front end may run this again, on another replica.

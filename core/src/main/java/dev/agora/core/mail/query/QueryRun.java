@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  * narrow down the messages that are looked at; other conditions and orders look at each of those. Valid only within {@link EmailQuery#run}.
  */
 public final class QueryRun {
-    /** Messages that are read at once. */
-    private static final int PORTION = 500;
 
     /** The most messages that are read and sorted in place of a walk along the list, which takes no memory. */
     private static final int MOST_SORTED = 5_000;
@@ -126,7 +124,7 @@ public final class QueryRun {
     /** The result, if the account had only these messages. */
     public List<Long> among(Collection<Long> emails) {
         List<EmailId> ids = emails.stream().sorted().map(EmailId::new).toList();
-        return resultOf(visitor -> visitFound(ids, PORTION, visitor));
+        return resultOf(visitor -> visitFound(ids, EmailObject.PORTION, visitor));
     }
 
     /** The same for the messages of some threads, without those of {@code except}. */
@@ -152,9 +150,12 @@ public final class QueryRun {
                 .findFirst()
                 .filter(ids -> ids.size() <= listed);
         if (withWords.isPresent() && !question.isLatestFirst()) {
-            sorted(results, visitor -> visitFound(withWords.get(), PORTION, visitor));
+            sorted(results, visitor -> visitFound(withWords.get(), EmailObject.PORTION, visitor));
         } else if (withWords.isPresent()) {
-            ordered(results, visitor -> visitFound(withWords.get(), Math.clamp(results.needed(), 1, PORTION), visitor));
+            ordered(
+                    results,
+                    visitor ->
+                            visitFound(withWords.get(), Math.clamp(results.needed(), 1, EmailObject.PORTION), visitor));
         } else if (scope.hasFlags() && isQuickerToSort(flagged(), results, listed)) {
             sorted(results, visitor -> visitAll(flagged()::forEach, visitor));
         } else if (question.isByArrival() && scope.isExact() && !scope.hasFlags()) {
@@ -244,7 +245,7 @@ public final class QueryRun {
     }
 
     private void visitListed(Visitor visitor) {
-        Portions<EmailId> portions = new Portions<>(PORTION, ids -> visit(view.emails(ids), visitor));
+        Portions<EmailId> portions = new Portions<>(EmailObject.PORTION, ids -> visit(view.emails(ids), visitor));
         walk((email, _) -> {
             turns.next();
             return !isInAll(demanded, email) || portions.add(email);
@@ -253,7 +254,7 @@ public final class QueryRun {
     }
 
     private void visitAll(Consumer<Consumer<EmailObject>> source, Visitor visitor) {
-        Portions<EmailObject> portions = new Portions<>(PORTION, emails -> visit(emails, visitor));
+        Portions<EmailObject> portions = new Portions<>(EmailObject.PORTION, emails -> visit(emails, visitor));
         source.accept(portions::add);
         portions.flush();
     }

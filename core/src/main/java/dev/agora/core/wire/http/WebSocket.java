@@ -5,7 +5,6 @@ import dev.agora.core.runtime.Allowance;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
@@ -16,7 +15,6 @@ import io.netty.handler.codec.http.websocketx.Utf8FrameValidator;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +34,8 @@ public final class WebSocket {
     private static final int KEY_BYTES = 16;
     /** Octets of a client's ping or pong before its content (RFC 6455 §5.2). */
     private static final int CONTROL_OCTETS = 6;
+    /** So much is taken apart at once. Its frames wait uncounted, and a tiny one takes twenty times its length. */
+    private static final int PIECE_OCTETS = 1024;
 
     /** Keeps routers from dropping the connection, and has a client that is gone found out. */
     private static final Duration PING_PERIOD = Duration.ofMinutes(2);
@@ -46,6 +46,7 @@ public final class WebSocket {
     private final Allowance room;
     private final Taker taker;
     private final FrameDecoder decoder;
+    private final FragmentJoiner joiner;
     private final EmbeddedChannel codec;
 
     /** Receives the client's text messages. */
@@ -62,16 +63,8 @@ public final class WebSocket {
         this.room = room;
         this.taker = taker;
         this.decoder = new FrameDecoder(mostOctets);
-        this.codec = new EmbeddedChannel(
-                new WebSocket13FrameEncoder(false),
-                decoder,
-                new Utf8FrameValidator(),
-                new WebSocketFrameAggregator(mostOctets) {
-                    @Override
-                    public void channelInactive(ChannelHandlerContext context) {
-                        // Netty would throw when a client goes within a text. It releases the half text in any case.
-                    }
-                });
+        this.joiner = new FragmentJoiner(mostOctets);
+        this.codec = new EmbeddedChannel(new WebSocket13FrameEncoder(false), decoder, new Utf8FrameValidator(), joiner);
     }
 
     /** Whether a request wants to become a WebSocket in which {@code protocol} is spoken; one that does not has been answered. */
@@ -156,6 +149,13 @@ public final class WebSocket {
     }
 
     private void read(ByteBuffer bytes) {
+        for (int at = bytes.position(); at < bytes.limit() && !exchange.isEnded(); at += PIECE_OCTETS) {
+            readPiece(bytes.slice(at, Math.min(PIECE_OCTETS, bytes.limit() - at)));
+        }
+    }
+
+    private void readPiece(ByteBuffer bytes) {
+        long overhead = joiner.overheadOctets();
         if (!room.take(bytes.remaining())) {
             close(WebSocketCloseStatus.TRY_AGAIN_LATER);
             return;
@@ -167,6 +167,9 @@ public final class WebSocket {
             transmit();
             close(WebSocketCloseStatus.MESSAGE_TOO_BIG);
             return;
+        }
+        if (!room.take(joiner.overheadOctets() - overhead)) {
+            close(WebSocketCloseStatus.TRY_AGAIN_LATER);
         }
         while (!exchange.isEnded()) {
             WebSocketFrame frame = codec.readInbound();
@@ -186,7 +189,7 @@ public final class WebSocket {
             case TextWebSocketFrame text -> {
                 taker.text(ByteBufUtil.getBytes(text.content()));
                 room.giveBack();
-                int unread = decoder.shrink(codec);
+                long unread = decoder.shrink(codec) + joiner.overheadOctets();
                 if (unread > 0 && !room.take(unread)) {
                     close(WebSocketCloseStatus.TRY_AGAIN_LATER);
                 }

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * merged until the throttle allows the next push (RFC 8620 §7.3). Confined to its connection but for {@link #hear}.
  */
 final class ChangeFeed implements AutoCloseable {
+    /** As much as the head of a request takes. A longer mark counts as unknown. */
+    private static final int LONGEST_MARK = 32 * 1024;
+
     /** A guest of a shared account cannot read these. */
     private static final Set<ChangeType> OWNERS_ONLY =
             Set.of(ChangeType.IDENTITY, ChangeType.EMAIL_SUBMISSION, ChangeType.VACATION_RESPONSE);
@@ -96,9 +99,9 @@ final class ChangeFeed implements AutoCloseable {
     }
 
     /** A mark is the accounts and their positions, {@code a1.700,a2.650}. */
-    private static @Nullable Position position(AccountId account, String mark) {
+    static @Nullable Position position(AccountId account, String mark) {
         String prefix = Ids.of(account) + ".";
-        return Arrays.stream(mark.split(","))
+        return Arrays.stream((mark.length() <= LONGEST_MARK ? mark : "").split(","))
                 .filter(part -> part.startsWith(prefix))
                 .map(part -> part.substring(prefix.length()))
                 .filter(position -> position.matches("[0-9]{1,18}"))

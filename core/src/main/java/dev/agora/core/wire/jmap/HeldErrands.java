@@ -22,6 +22,9 @@ final class HeldErrands {
     /** How long it gets its answer again, should it ask twice. */
     static final Duration REPEATS = Duration.ofSeconds(10);
 
+    /** Each fetch waits for the answer, perhaps in a call of another node, and gets a copy of it. */
+    private static final int MOST_FETCHES = 3;
+
     private static final long MOST_OCTETS = Room.SMALL_OCTETS;
     private static final int TOKEN_BYTES = 16;
 
@@ -37,7 +40,7 @@ final class HeldErrands {
         private final Errand errand;
         private long octets;
         private final CompletableFuture<Answer> answer = new CompletableFuture<>();
-        private boolean isBegun;
+        private int fetches;
         private long since;
 
         Held(Errand errand, long octets, long since) {
@@ -64,18 +67,17 @@ final class HeldErrands {
         return Optional.ofNullable(held.get(token)).map(found -> found.errand);
     }
 
-    /** What comes of the request that is held under a token, empty when there is none; blocks while {@code carryOut} runs, here or in an earlier call. */
+    /** What comes of the request that is held under a token, empty when there is none or it was fetched too often; blocks while {@code carryOut} runs, here or in an earlier call. */
     Optional<Answer> answer(String token, Function<Errand, Answer> carryOut) {
         Held found;
         boolean isFirst;
         synchronized (this) {
             forget();
             found = held.get(token);
-            if (found == null) {
+            if (found == null || found.fetches == MOST_FETCHES) {
                 return Optional.empty();
             }
-            isFirst = !found.isBegun;
-            found.isBegun = true;
+            isFirst = found.fetches++ == 0;
         }
         if (isFirst) {
             long octets = 0;
@@ -104,8 +106,8 @@ final class HeldErrands {
     private void forget() {
         long now = sources.ticker().nanos();
         held.values().removeIf(one -> {
-            boolean isUnderWay = one.isBegun && !one.answer.isDone();
-            Duration time = one.isBegun ? REPEATS : PATIENCE;
+            boolean isUnderWay = one.fetches > 0 && !one.answer.isDone();
+            Duration time = one.fetches > 0 ? REPEATS : PATIENCE;
             return !isUnderWay && now - one.since > time.toNanos();
         });
     }

@@ -206,12 +206,23 @@ public final class JmapService implements HttpService {
     private HttpBody fetch(HttpExchange exchange, String place) {
         Optional<User> owner = routing.owner(place);
         if (owner.isEmpty()) {
-            return HttpBody.unread(() -> Replies.answer(exchange, routing.fetch(place, MissingNode.getInstance())));
+            return HttpBody.unread(() -> relay(exchange, place));
         }
         exchange.loggedIn(owner.get().account());
         Allowance held = Room.USERS.of(owner.get().account());
         return body(
                 exchange, held, repeated -> send(exchange, owner.get(), () -> routing.fetch(place, repeated), held));
+    }
+
+    private void relay(HttpExchange exchange, String place) {
+        Answer answer = routing.fetch(place, MissingNode.getInstance());
+        Allowance held = Routing.roomOfFetches();
+        try {
+            var _ = held.take(Json.weight(answer.json())); // Until the client has read it.
+            Replies.answer(exchange, answer);
+        } finally {
+            held.giveBack();
+        }
     }
 
     private void answer(HttpExchange exchange, Errand errand, Allowance held) {
@@ -267,6 +278,11 @@ public final class JmapService implements HttpService {
         if (known.filter(access -> !isChanged || !access.isReadOnly()).isEmpty()) {
             requireNewest();
             known = access(user, path); // It may have been shared by way of another node.
+        } else if (!known.get().account().equals(user.account())) {
+            if (mail.catchUp(settings.readTimeout()) == Freshness.BEHIND) {
+                throw mayBeOld();
+            }
+            known = access(user, path); // The share may have ended.
         }
         AccountAccess found = known.orElseThrow(() -> RequestError.http(404, "you have no such account"));
         if (isChanged && found.isReadOnly()) {
@@ -284,8 +300,12 @@ public final class JmapService implements HttpService {
     /** Clients take 403 and 404 for final. */
     private void requireNewest() throws RequestError {
         if (mail.catchUp(settings.readTimeout()) != Freshness.NEWEST) {
-            throw RequestError.http(503, "this node may lack what the others have: try again, or on another node");
+            throw mayBeOld();
         }
+    }
+
+    private static RequestError mayBeOld() {
+        return RequestError.http(503, "this node may lack what the others have: try again, or on another node");
     }
 
     /** Counts for the user, not for the account of the blob: a guest must not use up the owner's downloads. */

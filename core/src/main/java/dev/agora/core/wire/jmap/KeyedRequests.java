@@ -14,6 +14,7 @@ import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.UnavailableException;
@@ -175,11 +176,14 @@ record KeyedRequests(MailObjects mail, Sources sources) {
     }
 
     private void keep(AccountId account, long id, ObjectNode mine, Answer answer) {
-        byte[] written = Json.write(answer.write());
+        long weight = Json.weight(answer.json());
+        Allowance held = Room.USERS.of(account);
+        var _ = held.take(weight); // The answer is there already, so this holds back the next requests.
         try (Spool spool = mail.spool()) {
+            byte[] written = Json.write(answer.write());
             spool.write(ByteBuffer.wrap(written), written.length);
             if (mail.upload(account, spool) instanceof WriteResult.Done<BlobId>(BlobId blob, var _)) {
-                mine.put(WEIGHT, Json.weight(answer.json()));
+                mine.put(WEIGHT, weight);
                 byte[] value = Json.write(mine.put(ANSWER, base64(blob.toByteArray())));
                 // Where this fails, a repeat is told to look.
                 var _ = mail.setObjects(
@@ -190,6 +194,8 @@ record KeyedRequests(MailObjects mail, Sources sources) {
             }
         } catch (UnavailableException away) {
             log.info("an answer to account {} is not kept for a repeat: {}", account, away.getMessage());
+        } finally {
+            held.giveBack();
         }
     }
 

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Room;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
@@ -39,6 +42,9 @@ final class Routing {
     /** Deleting a mailbox with much mail takes long. */
     private static final Duration LONG = Duration.ofMinutes(2);
 
+    /** The weight of the largest answer that goes to another node. That one has it in memory before it can count it. */
+    private static final long MOST_RELAYED = Room.SMALL_OCTETS / 4;
+
     private final JmapService.Cluster cluster;
     private final Optional<URI> url;
     private final Requests requests;
@@ -53,11 +59,8 @@ final class Routing {
         this.requests = requests;
         this.held = held;
         serve(HOLD, request -> Json.object().put(URL, hold(request)));
-        serve(
-                FETCH,
-                request -> fetchHere(request.path(TOKEN).asText(), request.path(REPEATED))
-                        .write());
-        serve(ANSWER, request -> answerHere(Errand.read(request)).write());
+        serve(FETCH, request -> toRelay(fetchHere(request.path(TOKEN).asText(), request.path(REPEATED))));
+        serve(ANSWER, request -> toRelay(answerHere(Errand.read(request))));
     }
 
     /** The port of the listener, from now on. */
@@ -73,9 +76,15 @@ final class Routing {
         }
         Optional<NodeId> leader = otherLeader();
         try {
-            return leader.isPresent()
-                    ? Answer.read(call(leader.get(), ANSWER, errand.write(), LONG))
-                    : Answer.of(requests.lagging());
+            if (leader.isEmpty()) {
+                return Answer.of(requests.lagging());
+            }
+            Answer there = relayed(
+                    call(leader.get(), ANSWER, errand.write(), LONG),
+                    Room.USERS.of(errand.user().account()));
+            boolean mayRepeat =
+                    there.equals(tooLarge()) && !requests.processor().writes(errand.request());
+            return mayRepeat ? Answer.of(requests.lagging()) : there;
         } catch (IOException unanswered) {
             // Libraries repeat a request after 503, which could send a mail twice.
             return Answer.of(RequestError.http(
@@ -83,6 +92,30 @@ final class Routing {
                     "this node did not catch up with the cluster in time, and the leader, node " + leader.get()
                             + ", did not answer, so changes may have been made: " + unanswered.getMessage()));
         }
+    }
+
+    private static ObjectNode toRelay(Answer answer) {
+        return (Json.weight(answer.json()) <= MOST_RELAYED ? answer : tooLarge()).write();
+    }
+
+    /** Another node's answer, if this one has the room to keep it for a slow client. */
+    private static Answer relayed(JsonNode written, Allowance room) {
+        try (Workspace trial = new Workspace(room)) {
+            return trial.tryTake(Json.weight(written)) ? Answer.read(written) : tooLarge();
+        }
+    }
+
+    /** Not 503, after which libraries repeat a request. */
+    private static Answer tooLarge() {
+        return Answer.of(
+                RequestError.http(
+                        504,
+                        "another node has carried out the request, and its answer is too large for this one to pass on: look what was done, and ask for less at once"));
+    }
+
+    /** Where answers count that are fetched from another node. This one does not know whose they are, so they share the room of one account. */
+    static Allowance roomOfFetches() {
+        return Room.USERS.of(FETCH);
     }
 
     private Answer answerHere(Errand errand) {
@@ -163,7 +196,7 @@ final class Routing {
         }
         try {
             ObjectNode request = Json.object().put(TOKEN, token);
-            return Answer.read(call(holder, FETCH, request.set(REPEATED, repeated), LONG));
+            return relayed(call(holder, FETCH, request.set(REPEATED, repeated), LONG), roomOfFetches());
         } catch (IOException unanswered) {
             return Answer.of(RequestError.http(
                     503,

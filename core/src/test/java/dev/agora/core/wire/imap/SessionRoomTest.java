@@ -72,7 +72,8 @@ final class SessionRoomTest {
         }
 
         assertThat(transcript)
-                .containsSubsequence("b OK", "* OK [NOTIFICATIONOVERFLOW]", "f NO [NOTIFICATIONOVERFLOW]", "g OK");
+                .containsSubsequence("b OK", "* OK [NOTIFICATIONOVERFLOW]", "f NO [NOTIFICATIONOVERFLOW]", "g OK")
+                .doesNotContain("* LIST");
         assertThat(kept.taken()).isZero();
     }
 
@@ -178,6 +179,30 @@ final class SessionRoomTest {
 
         assertThat(talk("b SELECT INBOX\r\nc SEARCH" + keys + "\r\n")).contains("* SEARCH 8\r\nc OK");
         assertThat(kept.taken()).isZero();
+    }
+
+    @Test
+    void keepsNoLongNameOfAStranger() throws IOException {
+        try (Socket socket = connect()) {
+            send(socket, "a AUTHENTICATE LOGIN " + "eHh4".repeat(400) + "\r\n");
+
+            assertThat(Loopback.readUntil(socket.getInputStream(), "1024 characters"))
+                    .contains("a BAD");
+        }
+    }
+
+    @Test
+    void givesEachMessageWhenManyKeywordsEndAPortionEarly() throws IOException {
+        String keywords =
+                IntStream.range(0, 100).mapToObj(number -> "k" + number).collect(Collectors.joining(" "));
+        node.fill(new AccountId(1), 70, number -> "\r\n" + number);
+        talk("b SELECT INBOX\r\nc STORE 1:* FLAGS.SILENT (" + keywords + ")\r\n");
+
+        assertThat(talk("b SELECT INBOX\r\nc FETCH 1:* INTERNALDATE\r\n")
+                        .lines()
+                        .filter(line -> line.contains("INTERNALDATE")))
+                .hasSize(70)
+                .doesNotHaveDuplicates();
     }
 
     private String talk(String commands) throws IOException {

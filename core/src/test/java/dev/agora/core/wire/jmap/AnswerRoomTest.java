@@ -24,6 +24,7 @@ import dev.agora.core.wire.jmap.call.RequestError;
 import dev.agora.core.wire.jmap.call.User;
 import dev.agora.core.wire.jmap.email.BlobAccess;
 import dev.agora.core.wire.jmap.email.EmailMethods;
+import dev.agora.core.wire.jmap.mailbox.MailboxMethods;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -64,6 +65,7 @@ final class AnswerRoomTest {
         EmailQuery query = new EmailQuery(node.objects, node.search, Duration.ofSeconds(30));
         List<JmapMethod> methods = new ArrayList<>(AccountMethods.all(blobs, MOST_OCTETS));
         methods.addAll(EmailMethods.all(new EmailMethods.Parts(query, blobs, Sources.system(), MOST_OCTETS)));
+        methods.addAll(MailboxMethods.all());
         processor = new JmapProcessor(node.objects, methods, room, (_, _) -> true);
     }
 
@@ -243,11 +245,109 @@ final class AnswerRoomTest {
         assertThat(answers.at("/0/1/updated").has("e1")).as("%s", answers).isTrue();
     }
 
+    @Test
+    void countsTheHitsOfEachCondition() throws Exception {
+        append("To: a@b.example\r\n\r\n", 500, Set.of());
+
+        JsonNode answers = call("['Email/query', {'accountId': 'a1', 'filter': {'operator': 'OR', 'conditions': ["
+                + many(200, length -> "{'to': 'a" + "!".repeat(length) + "'}") + "]}}, '0']");
+
+        assertThat(answers.at("/0/1/type").asText()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void countsTheKeysByWhichMailboxesAreSorted() throws Exception {
+        node.writeMany(
+                200,
+                number -> new Command.CreateMailbox(
+                        ANNA, Character.toString(0xFDFA).repeat(300) + number));
+
+        JsonNode answers = call("['Mailbox/query', {'accountId': 'a1', 'sort': [{'property': 'name'}]}, '0']");
+
+        assertThat(answers.at("/0/1/type").asText()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void countsTheTextOfOneSnippetAtATime() throws Exception {
+        append("\r\n" + "word ".repeat(12_000), 3, Set.of());
+        append("\r\n" + "word ".repeat(100_000), 1, Set.of());
+        String get = "['SearchSnippet/get', {'accountId': 'a1', 'filter': {'body': 'word'}, 'emailIds': [IDS]}, '0']";
+
+        JsonNode answers = call(get.replace("IDS", "'e1', 'e2', 'e3'") + "," + get.replace("IDS", "'e4'"));
+
+        assertThat(answers.at("/0/1/list")).hasSize(3);
+        assertThat(answers.at("/1/1/type").asText()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void weighsEachTextByItsOctetsAndTheirCopy() {
+        for (String letter : List.of("x", "\"", "\n", "ä", "€", "😀")) {
+            JsonNode text = Json.array().add(letter.repeat(1000));
+
+            assertThat(Json.weight(text)).as(letter).isGreaterThan(2L * Json.write(text).length);
+        }
+    }
+
     private void append(String message, int count, Set<String> flags) {
         try (Spool spool = node.spool(message.getBytes(StandardCharsets.UTF_8))) {
             var mails = Collections.nCopies(count, new MailService.NewMail(spool, flags, Instant.EPOCH));
             assertThat(node.mail.append(ANNA, new MailboxId(1), mails)).isInstanceOf(WriteResult.Done.class);
         }
+    }
+
+    @Test
+    void countsTheKeywordsOfMessagesThatItReads() throws Exception {
+        append(
+                "\r\nx",
+                60,
+                IntStream.range(0, 100)
+                        .mapToObj(number -> "k".repeat(240) + number)
+                        .collect(Collectors.toSet()));
+        String ids = many(60, number -> "'e" + (number + 1) + "'");
+
+        JsonNode answers = call("['Email/get', {'accountId': 'a1', 'properties': ['id'], 'ids': [" + ids + "]}, '0']");
+
+        assertThat(answers.at("/0/1/type").asText()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void countsAddressesThatItParsesAndDoesNotGive() throws Exception {
+        append("To: " + "a@b,".repeat(4000) + "\r\n\r\n", 1, Set.of());
+
+        JsonNode answers = call("['Email/get', {'accountId': 'a1', 'properties': ['subject'], 'ids': ['e1']}, '0']");
+
+        assertThat(answers.at("/0/1/type").asText()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void countsABlobBeforeItIsRead() throws Exception {
+        append("\r\n" + "x".repeat(400_000), 1, Set.of());
+        JsonNode blob =
+                call("['Email/get', {'accountId': 'a1', 'ids': ['e1']}, '0']").at("/0/1/list/0/blobId");
+
+        JsonNode answers = call("['Blob/get', {'accountId': 'a1', 'ids': [" + blob + "]}, '0']");
+
+        assertThat(answers.at("/0/1/type").asText()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void followsNoLongPath() throws Exception {
+        JsonNode answers = call(
+                "['Core/echo', {'KEY': 1}, '0'], ['Core/echo', {'#a': {'resultOf': '0', 'name': 'Core/echo', 'path': '/KEY'}}, '1']"
+                        .replace("KEY", "k".repeat(1024)));
+
+        assertThat(answers.at("/1/1/type").asText()).isEqualTo("invalidResultReference");
+    }
+
+    @Test
+    void countsFieldsThatHideBelowTheNameOfBodyValues() throws Exception {
+        String part = "{'header:" + "X".repeat(4000) + ":all': [" + many(2000, _ -> "''") + "]}";
+
+        JsonNode answers = call(
+                "['Email/set', {'accountId': 'a1', 'create': {'c': {'mailboxIds': {'m1': true}, 'bodyStructure': {'type': 'multipart/mixed', 'subParts': {'bodyValues': "
+                        + part + "}}}}}, '0']");
+
+        assertThat(answers.at("/0/1/notCreated/c/type").asText()).isEqualTo("tooLarge");
     }
 
     private static String many(int count, IntFunction<String> element) {

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -107,5 +108,14 @@ final class HeldErrandsTest {
 
         assertThat(passed).isEqualTo(errand);
         assertThat(Answer.read(answer.write())).isEqualTo(answer);
+    }
+
+    @Test
+    void givesAnAnswerThreeTimesAtMost() {
+        String token = held.keep(errand, 100).orElseThrow();
+
+        assertThat(Stream.generate(() -> held.answer(token, this::run).isPresent())
+                        .limit(4))
+                .containsExactly(true, true, true, false);
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
@@ -302,5 +303,18 @@ final class JmapSocketTest extends OnJmapNode {
 
         String linked = Json.read(session.body()).at(SOCKET_URL).asText().split("=", 2)[1];
         assertThat(node.tokens.validity(linked, AccessTokens.Use.SOCKET)).hasMinutes(1);
+    }
+
+    @Test
+    void countsEachFragmentOfAnUnfinishedText() throws IOException, InterruptedException {
+        WebSocket socket = open();
+        for (int fragment = 0; fragment < 1000; fragment++) {
+            socket.sendText(" ", false).join();
+        }
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> Room.USERS.taken() > 200_000);
+
+        say(socket, request("R1", ""));
+        assertThat(words.message().path("requestId").asText()).isEqualTo("R1");
     }
 }

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.InProcessNodes;
+import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
@@ -225,6 +227,32 @@ final class RoutingTest {
         assertThat(write.statusCode()).isEqualTo(504);
         assertThat(write.headers().firstValue("Retry-After")).isEmpty();
         assertThat(follower.post(READ).statusCode()).isEqualTo(503);
+    }
+
+    @Test
+    void passesOnNoLargeAnswerOfAnotherNode() throws IOException {
+        assertThat(relayedEcho(200_000)).isEqualTo(200);
+        assertThat(relayedEcho(5_000_000)).isEqualTo(504);
+    }
+
+    @Test
+    void passesOnOnlySmallAnswersWhileSlowClientsFillTheRoom() throws IOException {
+        Allowance others = Routing.roomOfFetches();
+        var _ = others.take(Runtime.getRuntime().maxMemory() / Room.USERS_PART / 2);
+        try {
+            assertThat(relayedEcho(200_000)).isEqualTo(504);
+            assertThat(relayedEcho(1)).isEqualTo(200);
+        } finally {
+            others.giveBack();
+        }
+    }
+
+    private int relayedEcho(int letters) throws IOException {
+        String request = create("One")
+                .replace("mail\"]", "mail\",\"urn:ietf:params:jmap:core\"]")
+                .replace("]]}", "],[\"Core/echo\",{\"x\":\"" + "x".repeat(letters) + "\"},\"1\"]]}");
+        return fetch(to(place(request).replace(":" + leader.port(), ":" + follower.port())))
+                .statusCode();
     }
 
     private HttpResponse<String> create(String mailbox, String header, String value) throws IOException {

@@ -211,4 +211,17 @@ final class SharedAccountTest extends OnJmapNode {
 
         assertThat(answers.at("/2/1/destroyed")).containsExactly(answers.at("/0/1/created/k/id"));
     }
+
+    @Test
+    void isNotDownloadedFromOnAReplicaThatMayLackTheEndOfTheShare() throws IOException {
+        String blob = call("[['Email/get', {'accountId': 'a2', 'ids': ['" + write() + "']}, '0']]")
+                .at("/0/1/list/0/blobId")
+                .asText();
+        var download = node.request("/jmap/download/a2/" + blob + "/x");
+        assertThat(node.send(download, BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+
+        node.node.log.unapplied = 1;
+
+        assertThat(node.send(download, BodyHandlers.discarding()).statusCode()).isEqualTo(503);
+    }
 }

@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.content;
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.model.Ids;
 import dev.agora.core.runtime.Turns;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.TextHits;
 import dev.agora.core.search.Words;
 import dev.agora.core.wire.imap.command.SearchKey;
@@ -25,13 +26,15 @@ import org.jspecify.annotations.Nullable;
 public final class SearchMatcher {
     private final SearchKey key;
     private final SearchContext context;
+    private final Workspace workspace;
     private final Turns turns = new Turns();
     private final IdentityHashMap<SequenceSet, SequenceSet> resolved = new IdentityHashMap<>();
     private final IdentityHashMap<SearchKey, TextHits> hitsOfKeys = new IdentityHashMap<>();
     private final Map<String, SearchText.Wanted> texts = new HashMap<>();
 
-    /** A matcher of one key in one session. */
-    public SearchMatcher(SearchKey key, SearchContext context) {
+    /** A matcher of one key in one session. The text that it keeps between two keys counts in {@code workspace}. */
+    public SearchMatcher(SearchKey key, SearchContext context, Workspace workspace) {
+        this.workspace = workspace;
         this.key = key;
         this.context = context;
     }
@@ -132,7 +135,10 @@ public final class SearchMatcher {
 
         /** What a key looks through, which may be long: others get their turn before. */
         private SearchText text() {
+            long kept = text == null ? 0 : text.heapOctets();
+            workspace.take(kept);
             turns.next();
+            workspace.release(kept);
             if (text == null) {
                 text = new SearchText(content.get());
             }

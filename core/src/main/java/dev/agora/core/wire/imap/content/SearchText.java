@@ -102,6 +102,11 @@ final class SearchText {
         return content.envelope().date().flatMap(SentDate::day);
     }
 
+    /** The memory of what it has read so far. */
+    long heapOctets() {
+        return body == null ? 0 : (long) Character.BYTES * body.length();
+    }
+
     private String body() {
         if (body == null) {
             body = flowing(MessageText.body(content.root()));

@@ -60,7 +60,7 @@ final class MessageSearch {
                 mailbox::isRecent,
                 mailbox.saved()::contains,
                 hints::of);
-        SearchMatcher matcher = new SearchMatcher(key, context);
+        SearchMatcher matcher = new SearchMatcher(key, context, client.workspace());
         UidSet.Builder found = new UidSet.Builder();
         mailbox.withContents(scope.open(), message -> {
             if (matches(matcher, message)) {

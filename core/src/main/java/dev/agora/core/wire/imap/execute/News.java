@@ -68,13 +68,10 @@ final class News {
     private boolean arrived() {
         boolean isNews = (watch != null && watch.rearm()) || isOwed;
         isOwed = false;
-        if (isNews && notifications != null) {
-            notifications.tell();
-            if (!notifications.takeRoom()) {
-                // RFC 5465 §5.8: from now on it is as after NOTIFY NONE.
-                client.out.untagged("OK " + OVERFLOW);
-                use(new Notifications(client, List.of()));
-            }
+        if (isNews && notifications != null && !notifications.tell()) {
+            // RFC 5465 §5.8: from now on it is as after NOTIFY NONE.
+            client.out.untagged("OK " + OVERFLOW);
+            use(new Notifications(client, List.of()));
         }
         return isNews;
     }

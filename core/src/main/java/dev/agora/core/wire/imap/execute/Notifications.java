@@ -15,6 +15,7 @@ import dev.agora.core.wire.imap.encode.MailboxWriter;
 import dev.agora.core.wire.imap.encode.MetadataWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -84,8 +85,12 @@ final class Notifications {
 
     /** Takes room for the groups and the known mailboxes; false, and nothing is taken, when the sessions of the account have too little left. */
     boolean takeRoom() {
+        return takeRoom(known.values());
+    }
+
+    private boolean takeRoom(Collection<MailboxInfo> mailboxes) {
         close();
-        long octets = MailboxInfo.heapOctets(known.values())
+        long octets = MailboxInfo.heapOctets(mailboxes)
                 + groups.stream().mapToLong(EventGroup::heapOctets).sum();
         boolean isTaken = octets == 0 || room.take(octets);
         if (!isTaken) {
@@ -145,9 +150,14 @@ final class Notifications {
         }
     }
 
-    /** Tells what changed since the last time. */
-    void tell() {
-        tell(overview());
+    /** Tells what changed since the last time; false when there is no room for that. The room comes first, for the client may not read. */
+    boolean tell() {
+        Overview now = overview();
+        boolean hasRoom = takeRoom(now.mailboxes());
+        if (hasRoom) {
+            tell(now);
+        }
+        return hasRoom;
     }
 
     private void tell(Overview now) {

@@ -33,6 +33,8 @@ record BlobGet(BlobAccess blobs) {
     private static final String AS_BASE64 = "data:asBase64";
     private static final String SIZE = "size";
     private static final int MOST_OCTETS = 10_000_000;
+    /** The bytes, their text and their Base64 are in memory together. */
+    private static final long WORKING_FACTOR = 4;
 
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
@@ -50,7 +52,7 @@ record BlobGet(BlobAccess blobs) {
             blobs.open(account, id)
                     .ifPresentOrElse(
                             bytes -> {
-                                ObjectNode json = json(id, bytes, offset, length, properties);
+                                ObjectNode json = json(id, bytes, offset, length, properties, context);
                                 context.hold(Json.weight(json));
                                 list.add(json);
                             },
@@ -68,7 +70,7 @@ record BlobGet(BlobAccess blobs) {
     }
 
     private static ObjectNode json(
-            String id, Slice whole, long offset, Optional<Long> length, List<String> properties) {
+            String id, Slice whole, long offset, Optional<Long> length, List<String> properties, CallContext context) {
         ObjectNode json = Json.object().put("id", id);
         Slice range = whole.range(offset, length.orElse((long) whole.size()));
         if (properties.contains(SIZE)) {
@@ -79,7 +81,10 @@ record BlobGet(BlobAccess blobs) {
             json.put("isTruncated", true);
         }
         if (properties.stream().anyMatch(property -> property.startsWith(DATA))) {
+            long working = WORKING_FACTOR * Math.min(range.size(), MOST_OCTETS);
+            context.hold(working);
             data(json, range, properties);
+            context.release(working);
         }
         for (String property : properties) {
             if (property.startsWith(DIGEST)) {

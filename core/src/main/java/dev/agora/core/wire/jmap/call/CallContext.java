@@ -127,9 +127,12 @@ public final class CallContext {
 
     /** The same; false when they are too many. They are counted in any case. */
     public boolean tryHold(long octets) {
-        takeTurn();
         held += octets;
-        return room.take(octets);
+        boolean hasRoom = room.take(octets);
+        if (hasRoom) {
+            takeTurn(); // A call must not wait with memory for which there is no room.
+        }
+        return hasRoom;
     }
 
     /** Whether a call may change another object. A small one always may: it might move a mail that was just sent out of the drafts. */

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /** Names of types whose changes clients are told of (RFC 8620 §7.1). Pure. */
 public final class ChangeTypes {
+    /** More than IANA has registered. */
+    private static final int MOST_NAMES = 100;
+
     private ChangeTypes() {}
 
     /** The name of a type. */
@@ -53,7 +56,7 @@ public final class ChangeTypes {
         if (names.isEmpty() || names.equals("*")) {
             return EnumSet.allOf(ChangeType.class);
         }
-        Set<String> wanted = Set.copyOf(Arrays.asList(names.split(",")));
+        Set<String> wanted = Set.copyOf(Arrays.asList(names.split(",", MOST_NAMES)));
         Set<ChangeType> types = EnumSet.noneOf(ChangeType.class);
         for (ChangeType type : ChangeType.values()) {
             if (wanted.contains(name(type))) {

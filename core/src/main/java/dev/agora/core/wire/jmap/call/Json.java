@@ -92,14 +92,27 @@ public final class Json {
         return octets;
     }
 
-    /** A control character is written as six. */
+    /** Twice what it is written as, for writing makes a copy. */
     private static long weight(String text) {
-        long letters = 0;
+        long octets = 0;
         for (int at = 0; at < text.length(); at++) {
-            char letter = text.charAt(at);
-            letters += letter < ' ' && letter != '\n' ? 6 : 1;
+            octets += written(text.charAt(at));
         }
-        return 2 * letters;
+        return 2 * octets;
+    }
+
+    /** The octets of a character in JSON: an escape, or UTF-8. */
+    private static int written(char letter) {
+        if (letter == '\n' || letter == '"' || letter == '\\') {
+            return 2;
+        }
+        if (letter < ' ' || Character.isSurrogate(letter)) {
+            return 6;
+        }
+        if (letter < 0x80) {
+            return 1;
+        }
+        return letter < 0x800 ? 2 : 3;
     }
 
     private static JsonNode read(ObjectMapper mapper, byte[] bytes) throws IOException {

@@ -9,6 +9,8 @@ import java.util.function.LongConsumer;
 /** Puts results of earlier calls in the place of references to them (RFC 8620 §3.7). Pure. */
 final class References {
     private static final int MOST_VALUES = 100_000;
+    /** Each step keeps a copy of the rest. */
+    private static final int LONGEST_PATH = 1024;
 
     /** What the visit of an element counts. That bounds the work of references whose results are empty. */
     private static final long STEP_OCTETS = 64;
@@ -37,6 +39,9 @@ final class References {
         String call = reference.path("resultOf").asText();
         String name = reference.path("name").asText();
         String path = reference.path("path").asText();
+        if (path.length() > LONGEST_PATH) {
+            throw new MethodError("invalidResultReference", "a path has at most " + LONGEST_PATH + " characters");
+        }
         for (JsonNode response : responses) {
             if (response.get(2).asText().equals(call)
                     && response.get(0).asText().equals(name)) {

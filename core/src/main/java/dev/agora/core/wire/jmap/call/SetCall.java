@@ -118,6 +118,7 @@ public final class SetCall {
     public void createEach(Creation creation) {
         Map<String, ObjectNode> left = new LinkedHashMap<>(creates);
         while (!left.isEmpty()) {
+            context.takeTurn();
             String next = left.entrySet().stream()
                     .filter(entry -> !refersTo(entry.getValue(), left.keySet()))
                     .map(Map.Entry::getKey)

@@ -59,7 +59,7 @@ public final class Draft {
      * @throws MethodError when a property is wrong, a blob does not exist, or the parts have more than {@code mostOctets}
      */
     public static Draft of(ObjectNode email, Function<String, Optional<Slice>> blobs, long mostOctets) {
-        if (fieldLetters(email) > MOST_FIELD_LETTERS) {
+        if (fieldLetters(Json.object().<ObjectNode>setAll(email).without("bodyValues")) > MOST_FIELD_LETTERS) {
             throw new MethodError("tooLarge", "all header fields have at most " + MOST_FIELD_LETTERS + " characters");
         }
         StringBuilder fields = new StringBuilder();
@@ -106,10 +106,9 @@ public final class Draft {
                 ? json.valueStream().mapToLong(Draft::fieldLetters).sum()
                 : json.asText().length();
         for (Map.Entry<String, JsonNode> property : json.properties()) {
-            if (!property.getKey().equals("bodyValues")) {
-                letters += (1L + property.getValue().size()) * property.getKey().length()
-                        + fieldLetters(property.getValue());
-            }
+
+            letters +=
+                    (1L + property.getValue().size()) * property.getKey().length() + fieldLetters(property.getValue());
         }
         return letters;
     }

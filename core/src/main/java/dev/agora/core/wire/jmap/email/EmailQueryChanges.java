@@ -2,6 +2,7 @@ package dev.agora.core.wire.jmap.email;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.AccountView;
+import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.ObjectChanges;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.mail.query.Extent;
@@ -33,9 +34,6 @@ import java.util.stream.Stream;
  */
 final class EmailQueryChanges {
     private static final int MOST_CHANGES = 20_000;
-
-    /** Messages that are read at once. */
-    private static final int PORTION = 500;
 
     /** Of a changed message in the sets here, and in the answer. */
     private static final long CHANGE_OCTETS = 512;
@@ -124,7 +122,7 @@ final class EmailQueryChanges {
     }
 
     private static Stream<List<EmailId>> portions(List<Long> emails) {
-        return emails.stream().map(EmailId::new).gather(Gatherers.windowFixed(PORTION));
+        return emails.stream().map(EmailId::new).gather(Gatherers.windowFixed(EmailObject.PORTION));
     }
 
     private ObjectChanges changes(AccountView view, ChangeType type, Position state) {

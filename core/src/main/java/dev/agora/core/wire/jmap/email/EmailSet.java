@@ -5,6 +5,7 @@ import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.Outcome;
 import dev.agora.core.model.EmailChange;
+import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.Reason;
 import dev.agora.core.runtime.Sources;
@@ -15,13 +16,16 @@ import dev.agora.core.wire.jmap.call.SetCall;
 import dev.agora.core.wire.jmap.call.SetMethod;
 import dev.agora.core.wire.jmap.draft.Draft;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
  * {@code Email/set} (RFC 8621 §4.6). All updates and destructions of a call are one entry of the log, unless they are too much work for one.
@@ -34,34 +38,37 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
     @Override
     public void run(SetCall call) {
         call.createEach(email -> create(call, email));
-        Map<String, EmailObject> named = named(call);
         Map<String, EmailChange> changes = new LinkedHashMap<>();
-        call.updates().forEach((given, patch) -> {
-            String id = call.context().id(given);
-            call.attempt(
-                    "notUpdated",
-                    id,
-                    () -> changes.put(given, new EmailPatch(patch, call.context()).of(find(named, id))));
-        });
         Map<String, EmailChange> destructions = new LinkedHashMap<>();
-        for (String id : call.destroys()) {
-            call.attempt(
-                    "notDestroyed",
-                    id,
-                    () -> destructions.put(
-                            id, new EmailChange.Destroy(find(named, id).id())));
-        }
+        Map<String, ObjectNode> updates = call.updates();
+        attemptEach(
+                call,
+                "notUpdated",
+                updates.keySet(),
+                (given, email) -> changes.put(
+                        given, new EmailPatch(Objects.requireNonNull(updates.get(given)), call.context()).of(email)));
+        attemptEach(
+                call,
+                "notDestroyed",
+                call.destroys(),
+                (id, email) -> destructions.put(id, new EmailChange.Destroy(email.id())));
         apply(call, changes, destructions);
     }
 
-    /** The messages to update and destroy, by id, in one read. */
-    private static Map<String, EmailObject> named(SetCall call) {
-        Set<String> ids = new LinkedHashSet<>(call.destroys());
-        call.updates().keySet().forEach(given -> ids.add(call.context().id(given)));
-        return ids.isEmpty()
-                ? Map.of()
-                : call.context().read(call.account(), view -> view.emails(EmailGet.emails(ids))).stream()
-                        .collect(Collectors.toMap(email -> Ids.of(email.id()), email -> email));
+    /** Gives {@code change} each id as the client wrote it, with its message. */
+    private static void attemptEach(
+            SetCall call, String failures, Collection<String> all, BiConsumer<String, EmailObject> change) {
+        for (List<String> portion :
+                all.stream().gather(Gatherers.windowFixed(EmailObject.PORTION)).toList()) {
+            List<EmailId> ids =
+                    EmailGet.emails(portion.stream().map(call.context()::id).collect(Collectors.toSet()));
+            Map<String, EmailObject> named = call.context().read(call.account(), view -> view.emails(ids)).stream()
+                    .collect(Collectors.toMap(email -> Ids.of(email.id()), email -> email));
+            for (String given : portion) {
+                String id = call.context().id(given);
+                call.attempt(failures, id, () -> change.accept(given, find(named, id)));
+            }
+        }
     }
 
     private static EmailObject find(Map<String, EmailObject> named, String id) {

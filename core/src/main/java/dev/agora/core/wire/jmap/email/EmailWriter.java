@@ -28,12 +28,16 @@ import org.jspecify.annotations.Nullable;
 /** Writes the properties of messages as JSON (RFC 8621 §4.1.2 to §4.1.4). Confined to its call. */
 final class EmailWriter {
     private static final int MOST_LANGUAGES = 16;
+    /** Of an address in an envelope, and as JSON. */
+    private static final long ADDRESS_OCTETS = 512;
 
     private final Wanted wanted;
 
     private final CallContext context;
     /** Octets that are held for the message being written. */
     private long held;
+
+    private boolean holdsEnvelope;
 
     EmailWriter(Wanted wanted, CallContext context) {
         this.wanted = wanted;
@@ -43,6 +47,7 @@ final class EmailWriter {
     /** Adds the wanted properties that the message itself answers, and holds the memory of the whole object. */
     void write(EmailContent content, ObjectNode email) {
         held = 0;
+        holdsEnvelope = false;
         for (String property : wanted.properties()) {
             JsonNode value = value(property, content);
             if (value != null) {
@@ -63,20 +68,32 @@ final class EmailWriter {
 
     /** Counts a piece at once: properties, parts and fields multiply, so one message may be more than the heap holds. */
     private void hold(JsonNode piece) {
-        long octets = Json.weight(piece);
+        hold(Json.weight(piece));
+    }
+
+    private void hold(long octets) {
         held += octets;
         context.hold(octets);
     }
 
+    private Envelope envelope(EmailContent content) {
+        Envelope envelope = content.envelope();
+        if (!holdsEnvelope) {
+            holdsEnvelope = true;
+            hold(ADDRESS_OCTETS * envelope.participants().count());
+        }
+        return envelope;
+    }
+
     private @Nullable JsonNode value(String property, EmailContent content) {
         return switch (property) {
-            case "messageId" -> ids(content.envelope().messageId());
-            case "inReplyTo" -> ids(content.envelope().inReplyTo());
+            case "messageId" -> ids(envelope(content).messageId());
+            case "inReplyTo" -> ids(envelope(content).inReplyTo());
             case "references" ->
                 content.references().map(HeaderForm::list).orElseGet(() -> ids(last("References", content)));
-            case "sender", "from", "to", "cc", "bcc", "replyTo" -> addresses(property, content.envelope());
-            case "subject" -> text(content.envelope().subject());
-            case "sentAt" -> content.envelope().date().map(HeaderForm::date).orElse(NullNode.instance);
+            case "sender", "from", "to", "cc", "bcc", "replyTo" -> addresses(property, envelope(content));
+            case "subject" -> text(envelope(content).subject());
+            case "sentAt" -> envelope(content).date().map(HeaderForm::date).orElse(NullNode.instance);
             case "hasAttachment" -> BooleanNode.valueOf(content.hasAttachment());
             case "preview" -> new TextNode(content.preview());
             case "headers" -> headers(content.fields());

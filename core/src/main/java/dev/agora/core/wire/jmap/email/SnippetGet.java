@@ -8,6 +8,7 @@ import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.MessageText;
 import dev.agora.core.search.Snippet;
 import dev.agora.core.search.Words;
@@ -25,12 +26,19 @@ import java.util.function.Supplier;
 
 /** {@code SearchSnippet/get} (RFC 8621 §5.1): where the words of a query stand in messages. */
 final class SnippetGet {
+    /** For each character of a text: itself, and its normal form of up to three characters. */
+    private static final long OCTETS_OF_TEXT = 8;
+    /** For each character that is looked for, which may be a term of its own. */
+    private static final long OCTETS_OF_WORDS = 64;
+
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
         Set<String> ids = GetMethod.ids(arguments, "emailIds", context)
                 .orElseThrow(() -> MethodError.invalid("emailIds is missing"));
         List<Words> words =
                 new FilterReader(context).filter(arguments.get("filter")).words();
+        words.forEach(
+                own -> context.workspace().take(OCTETS_OF_WORDS * own.text().length()));
         SummarizedEmails found =
                 context.read(account, view -> SummarizedEmails.read(view, EmailGet.emails(ids), context));
         ObjectNode response = Json.object().put("accountId", Ids.of(account));
@@ -51,7 +59,7 @@ final class SnippetGet {
             ObjectNode snippet = list.addObject()
                     .put("emailId", Ids.of(email.id()))
                     .put("subject", subject(envelope, words).orElse(null))
-                    .put("preview", preview(message, words).orElse(null));
+                    .put("preview", preview(message, words, context.workspace()).orElse(null));
             context.hold(Json.weight(snippet));
         }
         response.set("notFound", missing.isEmpty() ? null : Json.array(missing, id -> id));
@@ -67,11 +75,17 @@ final class SnippetGet {
                         .flatMap(text -> Snippet.whole(HeaderForm.text(text), wanted));
     }
 
-    private static Optional<String> preview(Supplier<Optional<MimePart>> message, List<Words> words) {
+    private static Optional<String> preview(
+            Supplier<Optional<MimePart>> message, List<Words> words, Workspace workspace) {
         List<Words> wanted = of(Words.Field.BODY, words);
-        return wanted.isEmpty()
-                ? Optional.empty()
-                : message.get().flatMap(root -> Snippet.around(MessageText.body(root), wanted));
+        if (wanted.isEmpty()) {
+            return Optional.empty();
+        }
+        String body = message.get().map(MessageText::body).orElse("");
+        workspace.take(OCTETS_OF_TEXT * body.length());
+        Optional<String> snippet = Snippet.around(body, wanted);
+        workspace.release(OCTETS_OF_TEXT * body.length());
+        return snippet;
     }
 
     private static List<Words> of(Words.Field field, List<Words> words) {

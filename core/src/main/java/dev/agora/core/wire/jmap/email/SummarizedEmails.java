@@ -14,20 +14,21 @@ import java.util.stream.Gatherers;
 
 /** Messages with their summaries, in the same order. They are read as of one moment, and written once the view is left. */
 record SummarizedEmails(String state, List<EmailObject> emails, List<Optional<EncodedSummary>> summaries) {
-    /** Summaries that are read before they are counted; each may have 16 KiB. */
-    private static final int PORTION = 100;
 
     /** Leaves out the messages that are not there. */
     static SummarizedEmails read(AccountView view, List<EmailId> ids, CallContext context) {
-        List<EmailObject> emails = view.emails(ids);
+        List<EmailObject> emails = new ArrayList<>();
         List<Optional<EncodedSummary>> summaries = new ArrayList<>();
-        for (List<EmailObject> some :
-                emails.stream().gather(Gatherers.windowFixed(PORTION)).toList()) {
+        for (List<EmailId> portion :
+                ids.stream().gather(Gatherers.windowFixed(EmailObject.PORTION)).toList()) {
+            List<EmailObject> some = view.emails(portion);
             List<Optional<EncodedSummary>> read = view.summaries(some);
-            context.hold(read.stream()
-                    .flatMap(Optional::stream)
-                    .mapToLong(EncodedSummary::octets)
-                    .sum());
+            context.hold(EmailObject.heapOctets(some)
+                    + read.stream()
+                            .flatMap(Optional::stream)
+                            .mapToLong(EncodedSummary::octets)
+                            .sum());
+            emails.addAll(some);
             summaries.addAll(read);
         }
         return new SummarizedEmails(ChangesMethod.State.of(view, ChangeType.EMAIL), emails, summaries);

@@ -19,13 +19,15 @@ import java.util.function.Consumer;
  */
 public record HeaderProperty(String property, String name, HeaderForm form, boolean isAll) {
     private static final String PREFIX = "header:";
+    /** The prefix, the name, a form and {@code all}. */
+    private static final int MOST_PARTS = 4;
 
     /** The property of that name; empty when it stands for no header field. @throws MethodError when it is malformed, or the form not for that field */
     public static Optional<HeaderProperty> of(String property) {
         if (!property.startsWith(PREFIX)) {
             return Optional.empty();
         }
-        String[] parts = property.split(":", -1);
+        String[] parts = property.split(":", MOST_PARTS + 1);
         boolean isAll = parts.length > 2 && parts[parts.length - 1].equals("all");
         int forms = parts.length - 2 - (isAll ? 1 : 0);
         Optional<HeaderForm> form = forms == 0 ? Optional.of(HeaderForm.RAW) : HeaderForm.of(parts[2]);

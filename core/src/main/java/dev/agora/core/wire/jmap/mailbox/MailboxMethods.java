@@ -29,6 +29,9 @@ import java.util.Set;
 
 /** {@code Mailbox/get}, {@code changes} and {@code set}, and the JSON form of a mailbox. */
 public final class MailboxMethods {
+    /** What a mailbox takes in memory beside its name. */
+    private static final int MAILBOX_OCTETS = 256;
+
     private static final String READ = "mayReadItems";
     private static final List<String> RIGHTS = List.of(
             READ,
@@ -73,9 +76,21 @@ public final class MailboxMethods {
                 account,
                 view -> new GetMethod.Objects(
                         ChangesMethod.State.of(view, ChangeType.MAILBOX),
-                        ids.map(wanted -> named(view, wanted)).orElseGet(view::mailboxes).stream()
+                        ids.map(wanted -> named(view, wanted)).orElseGet(() -> listed(view, context)).stream()
                                 .map(mailbox -> json(mailbox, isReadOnly))
+                                .peek(json -> context.hold(Json.weight(json)))
                                 .toList()));
+    }
+
+    /** All mailboxes of an account, counted in the memory of the call. */
+    static List<MailboxObject> listed(AccountView view, CallContext context) {
+        List<MailboxObject> all = view.mailboxes();
+        context.workspace()
+                .take(all.stream()
+                        .mapToLong(mailbox -> MAILBOX_OCTETS
+                                + Character.BYTES * nameOf(mailbox).length())
+                        .sum());
+        return all;
     }
 
     /** The mailboxes with these ids, in ascending order of id. */

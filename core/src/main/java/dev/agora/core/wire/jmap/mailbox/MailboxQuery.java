@@ -13,10 +13,10 @@ import java.util.List;
 final class MailboxQuery {
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
-        MailboxSelection selection = new MailboxSelection(arguments);
+        MailboxSelection selection = new MailboxSelection(arguments, context.workspace());
         QueryWindow window = QueryWindow.of(arguments, context);
         return context.read(account, view -> {
-            List<String> ids = selection.of(view.mailboxes());
+            List<String> ids = selection.of(MailboxMethods.listed(view, context));
             return window.answer(account, ChangesMethod.State.of(view, ChangeType.MAILBOX), ids, ids.size());
         });
     }

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 final class MailboxQueryChanges {
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
-        MailboxSelection selection = new MailboxSelection(arguments);
+        MailboxSelection selection = new MailboxSelection(arguments, context.workspace());
         String since = arguments.requiredText("sinceQueryState");
         return context.read(account, view -> {
             ObjectChanges changes = view.changes(
                     ChangeType.MAILBOX, ChangesMethod.State.since(since, view, ChangeType.MAILBOX, context));
-            List<MailboxObject> all = view.mailboxes();
+            List<MailboxObject> all = MailboxMethods.listed(view, context);
             Set<MailboxId> updated =
                     changes.updated().stream().map(MailboxId::new).collect(Collectors.toSet());
             List<Long> moved = selection.movedWith(updated, all).stream()

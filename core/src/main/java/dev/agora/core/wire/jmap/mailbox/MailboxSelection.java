@@ -7,6 +7,7 @@ import dev.agora.core.model.Ids;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.runtime.Turns;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.FilterTree;
 import dev.agora.core.wire.jmap.call.SortRule;
@@ -30,6 +31,7 @@ final class MailboxSelection {
             "hasAnyRole", JsonNode::isBoolean,
             "isSubscribed", JsonNode::isBoolean);
 
+    private final Workspace workspace;
     private final JsonNode filter;
     private final Comparator<MailboxObject> order;
     private final boolean sortsAsTree;
@@ -39,7 +41,8 @@ final class MailboxSelection {
     /** Names and the texts of the filter, each folded once and not for each pair. */
     private final Map<String, String> foldedTexts = new HashMap<>();
 
-    MailboxSelection(Arguments arguments) {
+    MailboxSelection(Arguments arguments, Workspace workspace) {
+        this.workspace = workspace;
         this.filter = arguments.get("filter");
         FilterTree.require(filter, CONDITIONS);
         this.order = order(SortRule.of(arguments));
@@ -123,25 +126,32 @@ final class MailboxSelection {
                                 .map(Ids::of)
                                 .filter(value.asText()::equals)
                                 .isPresent();
-            case "name" ->
-                foldedTexts
-                        .computeIfAbsent(MailboxMethods.nameOf(mailbox), LinearText::folded)
-                        .contains(foldedTexts.computeIfAbsent(value.asText(), LinearText::folded));
+            case "name" -> folded(MailboxMethods.nameOf(mailbox)).contains(folded(value.asText()));
             case "role" -> mailbox.role().equals(value.isNull() ? "" : value.asText());
             case "hasAnyRole" -> value.asBoolean() != mailbox.role().isEmpty();
             default -> value.asBoolean() == mailbox.isSubscribed();
         };
     }
 
-    private static Comparator<MailboxObject> order(List<SortRule> rules) {
+    private String folded(String text) {
+        return foldedTexts.computeIfAbsent(text, _ -> counted(LinearText.folded(text)));
+    }
+
+    /** A normal form may be eighteen times as long as its text. */
+    private String counted(String kept) {
+        workspace.take((long) Character.BYTES * kept.length());
+        return kept;
+    }
+
+    private Comparator<MailboxObject> order(List<SortRule> rules) {
         Map<String, String> keys = new HashMap<>();
         Comparator<MailboxObject> order = (_, _) -> 0;
         for (SortRule rule : rules) {
             Comparator<MailboxObject> next = switch (rule.property()) {
                 case "sortOrder" -> Comparator.comparingInt(MailboxObject::sortOrder);
                 case "name" ->
-                    Comparator.comparing(
-                            mailbox -> keys.computeIfAbsent(MailboxMethods.nameOf(mailbox), Collation::key));
+                    Comparator.comparing(mailbox ->
+                            keys.computeIfAbsent(MailboxMethods.nameOf(mailbox), name -> counted(Collation.key(name))));
                 default -> throw rule.unsupported();
             };
             order = order.thenComparing(rule.isAscending() ? next : next.reversed());

@@ -11,6 +11,8 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.Uid;
+import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.TextHits;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.Octets;
@@ -95,7 +97,7 @@ class SearchMatcherTest {
                 uid -> true,
                 uid -> uid.value() == 50,
                 _ -> TextHits.UNKNOWN);
-        return new SearchMatcher(search.key(), context).matches(5, row, () -> {
+        return new SearchMatcher(search.key(), context, new Workspace(Allowance.UNBOUNDED)).matches(5, row, () -> {
             loads.incrementAndGet();
             return content.get();
         });
