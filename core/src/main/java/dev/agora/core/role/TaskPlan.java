@@ -54,6 +54,7 @@ final class TaskPlan {
     /** Whether a run of this node has failed, and none of any node has succeeded since. */
     private boolean hasHadItsTry;
 
+    /** How many runs of this node have ever failed, up to {@link #MOST_DEFERRALS}. */
     private int deferrals;
     /** Whether a run was asked for since the last one began. */
     private boolean isWanted;

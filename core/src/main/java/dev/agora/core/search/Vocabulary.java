@@ -12,7 +12,7 @@ import org.apache.lucene.util.BytesRefBuilder;
 record Vocabulary(AccountId account, boolean isMarked) {
     /** The most octets of a word in one term. The memory of Lucene's merges can grow with the square of this (ADR 116). */
     static final int LONGEST = 64;
-    /** A longer word has a term from each so many octets on. So any part of this length is in one of them. */
+    /** The terms of a longer word overlap, and begin this many octets apart. So any part up to this length lies within one term. */
     static final int STRIDE = LONGEST / 2;
 
     private static final int DIGIT_BITS = 7;

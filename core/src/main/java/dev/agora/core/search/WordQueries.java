@@ -18,7 +18,7 @@ import org.apache.lucene.util.BytesRef;
 final class WordQueries {
     private static final List<Words.Field> PARTS_OF_TEXT = List.of(
             Words.Field.FROM, Words.Field.TO, Words.Field.CC, Words.Field.BCC, Words.Field.SUBJECT, Words.Field.BODY);
-    /** Lucene refuses long questions; the beginning narrows enough. */
+    /** The most terms to give {@link #any}. Lucene refuses long questions; the beginning narrows enough. */
     static final int MOST_TERMS = 50;
 
     private static final int ASCII = 0x80;

@@ -55,8 +55,8 @@ public final class DirectoryCheck {
     /** The parts of a data directory that are links, or lie on another device. The node cannot move those when it sets its data aside. */
     public static List<String> partsElsewhere(Path path) throws IOException {
         List<String> parts = new ArrayList<>();
-        for (String name :
-                List.of(DataDirectory.RAFT, DataDirectory.STORE, DataDirectory.SEARCH, "blobs", SetAside.ASIDE)) {
+        for (String name : List.of(
+                DataDirectory.RAFT, DataDirectory.STORE, DataDirectory.SEARCH, SetAside.BLOBS, SetAside.ASIDE)) {
             Path part = path.resolve(name);
             if (Files.isSymbolicLink(part)
                     || (Files.exists(part)

@@ -34,7 +34,7 @@ public final class SetAside {
     private static final String ORDER = "set-aside";
 
     private static final String DAMAGED = "damaged-";
-    private static final String BLOBS = "blobs";
+    static final String BLOBS = "blobs";
     private static final List<String> MOVED =
             List.of(DataDirectory.STORE, DataDirectory.RAFT, DataDirectory.SEARCH, LogMark.FILE);
     private static final DateTimeFormatter STAMP =

@@ -13,6 +13,7 @@ final class Effort {
     /** The least of a change of messages. Two messages can rewrite the rows of 200 mailboxes with their keywords, which is 5 MB. */
     private static final int OF_A_CHANGE = 50;
 
+    /** So many mailboxes of an append count as one message, by the same measure. */
     private static final int MAILBOXES_AS_ONE = 4;
 
     private Effort() {}
