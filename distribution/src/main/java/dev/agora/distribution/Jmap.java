@@ -84,7 +84,7 @@ public final class Jmap implements AutoCloseable {
     }
 
     /** Sends a whole request, and returns the response. */
-    JsonNode post(String json) throws IOException, InterruptedException {
+    public JsonNode post(String json) throws IOException, InterruptedException {
         String answer = text(request(session.path("apiUrl").asText())
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json, StandardCharsets.UTF_8))

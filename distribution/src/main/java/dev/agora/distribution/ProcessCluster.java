@@ -32,7 +32,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** Three nodes that are not started yet, with these options for their JVMs and these settings. */
-    static ProcessCluster ofThree(Path folder, String javaOptions, List<String> settings) {
+    public static ProcessCluster ofThree(Path folder, String javaOptions, List<String> settings) {
         List<Site> sites = Site.loopback(NODES);
         List<NodeProcess> nodes = new ArrayList<>();
         for (int index = 0; index < NODES; index++) {

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /** Outcomes as rows of tables in Markdown, one for each fault. */
-final class FaultTable {
+public final class FaultTable {
     static final String HEAD = """
             | fault | runs | kept | acknowledged | lost | duplicated | changed or undone | users denied | first 250, p50 / p99 s | all nodes show all, p50 / longest s | what a node said | on |
             |---|---|---|---|---|---|---|---|---|---|---|---|""";
@@ -128,7 +128,7 @@ final class FaultTable {
     }
 
     /** Adds a row to the table of a document that has this head, below the earlier rows that begin with the same cell. */
-    static void record(Path document, String head, String row) throws IOException {
+    public static void record(Path document, String head, String row) throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(document));
         int begin = lines.indexOf(head.lines().findFirst().orElseThrow());
         if (begin < 0) {

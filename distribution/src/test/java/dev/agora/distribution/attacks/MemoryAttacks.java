@@ -1,0 +1,171 @@
+package dev.agora.distribution.attacks;
+
+import static dev.agora.distribution.attacks.Attacker.UTF8;
+import static dev.agora.distribution.attacks.Attacker.invocation;
+import static dev.agora.distribution.attacks.Attacker.joined;
+import static dev.agora.distribution.attacks.Attacker.listOf;
+import static dev.agora.distribution.attacks.Attacker.ok;
+
+import dev.agora.distribution.LineConnection;
+import dev.agora.distribution.NodePorts;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Attacks that have filled the heap of a node (ADR 116). */
+final class MemoryAttacks {
+    private static final int AT_ONCE = 16;
+    private static final List<String> ADDRESS_FIELDS = List.of("From", "Sender", "Reply-To", "To", "Cc", "Bcc");
+
+    static final List<Attack> ALL = List.of(
+            new Attack("long-logins", "without a login: 3,000 names of 48 KB, then silence", MemoryAttacks::longLogins),
+            new Attack("long-phrase", "a search for 20,000 Chinese characters", MemoryAttacks::longPhrase),
+            new Attack(
+                    "long-names",
+                    "a property and a type of five million parts; a path of 10 MB",
+                    MemoryAttacks::longNames),
+            new Attack(
+                    "many-conditions",
+                    "16 queries of 900 conditions over 8,192 messages",
+                    MemoryAttacks::manyConditions),
+            new Attack("long-mailboxes", "8,000 long mailbox names, sorted and listed", MemoryAttacks::longMailboxes),
+            new Attack("snippets", "16 snippets and 16 searches of a text of 3 MB", MemoryAttacks::snippets),
+            new Attack(
+                    "heavy-rows", "1,024 messages with 127 long keywords, read in six ways", MemoryAttacks::heavyRows),
+            new Attack("many-addresses", "49,000 addresses, read by 16 clients", MemoryAttacks::manyAddresses),
+            new Attack(
+                    "kept-answers",
+                    "answers of 55 MB with an `Idempotency-Key`, never read",
+                    MemoryAttacks::keptAnswers));
+
+    private MemoryAttacks() {}
+
+    private static void longLogins(Attacker attacker) throws Exception {
+        String command = "a AUTHENTICATE LOGIN " + "/".repeat(64_000);
+        attacker.strike(4, 750, _ -> {
+            LineConnection connection = attacker.connect(NodePorts::imap);
+            connection.read();
+            connection.write(command);
+            return connection.read().startsWith("+") ? "asked for the password" : "refused";
+        });
+    }
+
+    private static void longPhrase(Attacker attacker) throws Exception {
+        attacker.append("", UTF8 + fields("中中 <a@b.example>") + "Subject: 中中\r\n\r\n中中", 0);
+        attacker.strike(AT_ONCE, _ -> attacker.call("Email/query", Map.of("filter", Map.of("text", "中".repeat(400)))));
+        attacker.strike(1, _ -> attacker.call("Email/query", Map.of("filter", Map.of("text", "中".repeat(20_000)))));
+    }
+
+    private static void longNames(Attacker attacker) throws Exception {
+        attacker.strike(
+                1,
+                _ -> attacker.call(
+                        "Email/get",
+                        Map.of("ids", List.of(), "properties", List.of("header:" + "a:".repeat(4_990_000)))));
+        var subscription =
+                Map.of("deviceClientId", "d", "url", "https://push.example/", "types", List.of("a,".repeat(4_990_000)));
+        attacker.strike(1, _ -> attacker.call("PushSubscription/set", Map.of("create", Map.of("c", subscription))));
+        Map<String, ?> nested = Map.of();
+        for (int depth = 0; depth < 52; depth++) {
+            nested = Map.of("a", nested);
+        }
+        var calls = List.of(
+                invocation("Core/echo", nested, "echo"), references(1, "/a".repeat(50) + "/Ā" + "x".repeat(9_900_000)));
+        attacker.strike(1, _ -> Attacker.outcome(attacker.post(calls)));
+    }
+
+    private static void manyConditions(Attacker attacker) throws Exception {
+        attacker.append("", "To: a@b.example\r\n\r\nx", 13);
+        attacker.awaitIndexed();
+        // Texts without a word fit each message.
+        var conditions = listOf(
+                900,
+                number -> Map.of(
+                        "to",
+                        joined(
+                                3,
+                                digit -> Character.toString(
+                                        "%03d".formatted(number).charAt(digit) - '0' + '#'))));
+        var query = Map.of("limit", 1, "filter", Map.of("operator", "OR", "conditions", conditions));
+        attacker.strike(AT_ONCE, _ -> attacker.call("Email/query", query));
+    }
+
+    private static void longMailboxes(Attacker attacker) throws Exception {
+        // The collation makes 18 letters of this ligature.
+        attacker.create("Mailbox", 8_000, number -> Map.of("name", "\ufdfa".repeat(339) + number));
+        attacker.strike(
+                AT_ONCE,
+                _ -> attacker.call("Mailbox/query", Map.of("limit", 1, "sort", List.of(Map.of("property", "name")))));
+        attacker.strike(AT_ONCE, _ -> ok(attacker.imap(), "LIST \"\" *"));
+    }
+
+    private static void snippets(Attacker attacker) throws Exception {
+        // This letter becomes three when it is composed.
+        attacker.append("", UTF8 + "\r\n" + ("\ufb2c".repeat(300) + "\r\n").repeat(3_400), 0);
+        var conditions = Collections.nCopies(60, Map.of("body", "中".repeat(127) + " " + "中".repeat(127)));
+        var snippet = Map.of("emailIds", List.of("e1"), "filter", Map.of("operator", "AND", "conditions", conditions));
+        String search = "SEARCH" + joined(59, number -> " NOT BODY " + "!".repeat(number + 1));
+        attacker.strike(
+                2 * AT_ONCE,
+                client -> client % 2 == 0 ? attacker.call("SearchSnippet/get", snippet) : ok(attacker.imap(), search));
+    }
+
+    private static void heavyRows(Attacker attacker) throws Exception {
+        attacker.append(String.join(" ", Attacker.longKeywords(127)), "Subject: x\r\n\r\nx", 10);
+        var get = Map.of(
+                "ids",
+                listOf(1_000, number -> "e" + (number + 1)),
+                "properties",
+                listOf(20, number -> "header:X" + number));
+        attacker.strike(AT_ONCE, _ -> attacker.call("Email/get", get));
+        attacker.strike(
+                AT_ONCE, _ -> attacker.call("Email/query", Map.of("sort", List.of(Map.of("property", "subject")))));
+        attacker.strike(AT_ONCE, _ -> attacker.call("Thread/get", Map.of("ids", List.of("t1"))));
+        attacker.strike(AT_ONCE, _ -> ok(attacker.imap(), "SEARCH LARGER 1"));
+        attacker.strike(AT_ONCE, _ -> ok(attacker.imap(), "SORT (SIZE) UTF-8 LARGER 1"));
+        attacker.strike(AT_ONCE, _ -> attacker.sendAndStall("f FETCH 1:* (FLAGS INTERNALDATE)"));
+    }
+
+    private static void manyAddresses(Attacker attacker) throws Exception {
+        attacker.append(
+                "",
+                fields("a@b,".repeat(4_095)) + fields("a@b,".repeat(4_096)) + "Y: y\r\n".repeat(9_000) + "\r\nx",
+                0);
+        List<String> properties = new ArrayList<>(List.of("from", "sender", "replyTo", "to", "cc", "bcc"));
+        properties.addAll(listOf(3_000, number -> "header:X" + number));
+        attacker.strike(
+                AT_ONCE, _ -> attacker.call("Email/get", Map.of("ids", List.of("e1"), "properties", properties)));
+    }
+
+    private static void keptAnswers(Attacker attacker) throws Exception {
+        String request = Attacker.request(List.of(
+                invocation("Mailbox/set", Map.of(), "write"),
+                invocation("Core/echo", Map.of("x", "€".repeat(300_000)), "echo"),
+                references(60, "")));
+        AtomicInteger keys = new AtomicInteger();
+        attacker.strike(
+                2,
+                AT_ONCE,
+                _ -> attacker.http("POST /jmap/api HTTP/1.1\r\nIdempotency-Key: k" + keys.incrementAndGet(), request)
+                        .read());
+    }
+
+    /** A call with so many references to the call {@code echo}. */
+    private static List<Object> references(int count, String path) {
+        var reference = Map.of("resultOf", "echo", "name", "Core/echo", "path", path);
+        return invocation(
+                "Core/echo",
+                IntStream.range(0, count).boxed().collect(Collectors.toMap(number -> "#r" + number, _ -> reference)),
+                "references");
+    }
+
+    private static String fields(String addresses) {
+        return ADDRESS_FIELDS.stream()
+                .map(name -> name + ": " + addresses + "\r\n")
+                .collect(Collectors.joining());
+    }
+}
