@@ -5,9 +5,11 @@ import dev.agora.core.mail.MessageRead.Gone;
 import dev.agora.core.mail.MessageRead.Unavailable;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
+import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.blob.BlobCondition;
 import dev.agora.core.store.blob.BlobFiles;
@@ -27,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /** Stores and reads message bytes: small ones as rows, large ones as blobs. Safe for all threads; may block. */
@@ -38,6 +41,7 @@ public final class Bodies {
 
     private final Store store;
     private final Blobs blobs;
+    private final Intake intake = new Intake(Ticker.system());
 
     /** Of one node's store and its blobs. */
     public Bodies(Store store, Blobs blobs) {
@@ -71,7 +75,22 @@ public final class Bodies {
         }
     }
 
-    /** As {@link #keep}, for a message and for callers that can only give up. @throws IOException when the message cannot be had by a majority */
+    /** The same for what a user's client brings, within the account's {@link Intake}. */
+    public Kept keep(AccountId account, Spool spool) {
+        LongSupplier quota = () -> store.read(reads ->
+                reads.account(account).map(found -> found.storage().quota()).orElse(0L));
+        if (intake.refuses(account, spool.octets(), quota)) {
+            return new Kept.Failed(
+                    "this account has uploaded more than twice its quota within an hour: try again later");
+        }
+        Kept kept = keep(spool);
+        if (kept instanceof Kept.As) {
+            intake.count(account, spool.octets());
+        }
+        return kept;
+    }
+
+    /** As {@link #keep(Spool)}, for a message and for callers that can only give up. @throws IOException when the message cannot be had by a majority */
     public NewMessage require(Spool spool) throws IOException {
         return switch (keep(spool)) {
             case Kept.As kept -> kept.message();

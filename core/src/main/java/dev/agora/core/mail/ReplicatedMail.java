@@ -376,7 +376,7 @@ public final class ReplicatedMail implements MailService {
         }
         List<Command.Append.Arrival> arrivals = new ArrayList<>();
         for (NewMail message : messages) {
-            switch (bodies.keep(message.message())) {
+            switch (bodies.keep(account, message.message())) {
                 case Bodies.Kept.Failed(String text) -> {
                     return new WriteResult.Unavailable<>(text);
                 }

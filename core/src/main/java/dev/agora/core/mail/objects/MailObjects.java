@@ -113,7 +113,7 @@ public final class MailObjects {
 
     /** Keeps bytes that a client gave, for an hour unless later uploads need their room, and as long as a message names them. The spool stays the caller's. */
     public WriteResult<BlobId> upload(AccountId account, Spool content) {
-        return whereIsRoom(account, content, () -> switch (bodies.keep(content)) {
+        return whereIsRoom(account, content, () -> switch (bodies.keep(account, content)) {
             case Bodies.Kept.Failed(String text) -> new WriteResult.Unavailable<>(text);
             case Bodies.Kept.As(var body, var _) ->
                 Writes.answer(writer.write(new Command.Upload(account, body)), _ -> body.blob());
@@ -129,7 +129,7 @@ public final class MailObjects {
 
     /** Stores a new message. The spool stays the caller's. */
     public WriteResult<EmailObject> create(AccountId account, Spool message, Placing placing) {
-        return whereIsRoom(account, message, () -> switch (bodies.keep(message)) {
+        return whereIsRoom(account, message, () -> switch (bodies.keep(account, message)) {
             case Bodies.Kept.Failed(String text) -> new WriteResult.Unavailable<>(text);
             case Bodies.Kept.As kept -> append(account, kept.message(), placing);
         });

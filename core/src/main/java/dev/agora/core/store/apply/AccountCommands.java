@@ -94,6 +94,7 @@ final class AccountCommands {
         writes.delete(Table.ADDRESSES, Keys.text(account.address()));
         account.aliases().forEach(alias -> writes.delete(Table.ADDRESSES, Keys.text(alias)));
         writes.delete(Table.ACCOUNTS, Keys.account(account.id()));
+        new Overhead(writes, account.id()).forget();
         DeletedAccounts.note(writes, account.counters());
         Jobs.begin(writes, id, new Job.DropAccount(account.id()));
         return new AccountChanged(account.id());

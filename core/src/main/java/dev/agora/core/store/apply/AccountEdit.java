@@ -21,6 +21,7 @@ final class AccountEdit {
     private final ThreadRows threads;
     private final EmailRows emails;
     private final Load load = new Load();
+    private final Overhead overhead;
     private final StoredAccount before;
     private StoredAccount account;
 
@@ -32,6 +33,7 @@ final class AccountEdit {
         this.log = new ChangeLog(writes, account, place);
         this.mailboxes = new MailboxRows(writes, account.id());
         this.threads = new ThreadRows(writes, account.id(), mailboxes, load);
+        this.overhead = new Overhead(writes, account.id());
         this.emails = new EmailRows(this, writes, place);
     }
 
@@ -69,6 +71,10 @@ final class AccountEdit {
 
     Load load() {
         return load;
+    }
+
+    Overhead overhead() {
+        return overhead;
     }
 
     /** Whether the log has reached {@link LogFormats#BOUNDED_WORK}. */
@@ -116,6 +122,11 @@ final class AccountEdit {
         }
     }
 
+    /** Refuses a client's operation whose rows have made the {@link Overhead} too large. */
+    void requireRoomForRows() {
+        overhead.requireWithin(account.storage().quota());
+    }
+
     /** Counts octets that came, or went. */
     void store(long octets) {
         account = account.withStorage(account.storage().with(octets));
@@ -125,6 +136,7 @@ final class AccountEdit {
     Optional<Effects.Move> finish() {
         threads.write(log);
         mailboxes.write(log);
+        overhead.write();
         if (log.range().isPresent()) {
             account = account.movedTo(log.positions());
         }

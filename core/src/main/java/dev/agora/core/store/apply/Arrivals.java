@@ -64,6 +64,9 @@ final class Arrivals {
                     arrival.received());
             StoredEmail email = add(edit, command.mailboxes(), arrival.message(), content, Flags.of(arrival.flags()));
             uids.add(email.in(first).orElseThrow().uid().value());
+            if (arrival.fingerprint().length == 0) {
+                edit.requireRoomForRows();
+            }
         }
         StoredMailbox mailbox = edit.mailboxes().require(first);
         return new Appended(mailbox.uids().validity(), uids.build());

@@ -46,6 +46,7 @@ final class EmailChanges {
             }
             outcomes.add(new ObjectOutcome(change.email().value(), refusal));
         }
+
         return new OperationResult.ObjectsChanged(outcomes);
     }
 
@@ -59,10 +60,12 @@ final class EmailChanges {
             case EmailChange.Destroy _ -> in(email, new TreeMap<>());
             case EmailChange.Update update
             when edit.reads().logFormat() < LogFormats.CLEAN_REFUSALS ->
-                in(email, places(edit, email, update)).withKeywords(keywords(edit, email, update));
+                in(email, places(edit, email, email.keywords(), update)).withKeywords(keywords(edit, email, update));
             // The keywords may be refused, so they come before the places take UIDs.
-            case EmailChange.Update update ->
-                in(email.withKeywords(keywords(edit, email, update)), places(edit, email, update));
+            case EmailChange.Update update -> {
+                SortedSet<String> keywords = keywords(edit, email, update);
+                yield in(email.withKeywords(keywords), places(edit, email, keywords, update));
+            }
         };
         if (!after.equals(email)) {
             edit.emails().replace(email, after);
@@ -91,7 +94,7 @@ final class EmailChanges {
 
     /** Where it is afterwards. A mailbox in which it has {@code \Deleted} does not hold it for this client, and keeps it unless it is put there anew. */
     private static SortedMap<MailboxId, Membership> places(
-            AccountEdit edit, StoredEmail email, EmailChange.Update change) {
+            AccountEdit edit, StoredEmail email, SortedSet<String> keywords, EmailChange.Update change) {
         SortedMap<MailboxId, Membership> places = new TreeMap<>(email.mailboxes());
         SortedSet<MailboxId> before = new TreeSet<>();
         for (Map.Entry<MailboxId, Membership> place : email.mailboxes().entrySet()) {
@@ -111,6 +114,10 @@ final class EmailChanges {
         if (count > places.size()) {
             Arrivals.requireFew(edit, count);
         }
+        long undeleted = after.stream()
+                .filter(mailbox -> places.containsKey(mailbox) && !before.contains(mailbox))
+                .count();
+        edit.overhead().requireWithin(edit.account().storage().quota(), email, keywords, count - (int) undeleted);
         for (MailboxId mailbox : after) {
             StoredMailbox found = edit.mailboxes()
                     .find(mailbox)

@@ -32,6 +32,7 @@ final class EmailRows {
     private final MailboxRows mailboxes;
     private final ThreadRows threads;
     private final Load load;
+    private final Overhead overhead;
 
     EmailRows(AccountEdit edit, WriteSet writes, Place place) {
         this.writes = writes;
@@ -41,6 +42,7 @@ final class EmailRows {
         this.mailboxes = edit.mailboxes();
         this.threads = edit.threads();
         this.load = edit.load();
+        this.overhead = edit.overhead();
     }
 
     /** Puts a message in the place of what it was before, null for a new one. Returns it with its positions. */
@@ -62,6 +64,7 @@ final class EmailRows {
         boolean wasVisible = old != null && old.isVisible();
         list(Optional.empty(), email, wasVisible, email.isVisible());
         threads.count(old, email, concerned);
+        overhead.count(old, email);
         log.move(ChangeType.EMAIL, old == null ? Position.NONE : old.changes().last(), change(email));
         writes.put(Table.EMAILS, Keys.email(account, email.id()), EmailCodec.encode(email));
         return email;
@@ -122,7 +125,7 @@ final class EmailRows {
         StoredMailbox.Changes changes = found.get().changes();
         StoredMailbox after = found.get()
                 .withTotals(totals)
-                .withKeywords(email.keywords())
+                .withKeywords(email.keywords(), overhead::isCounted)
                 .withChanges(new StoredMailbox.Changes(
                         changes.created(), changes.last(), email.changes().last(), changes.own()));
         mailboxes.put(after);

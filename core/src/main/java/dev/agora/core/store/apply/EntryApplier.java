@@ -97,7 +97,8 @@ public final class EntryApplier {
         if (floor == 0) {
             floor = readFloor();
         }
-        Step step = new Step(new WriteSet(writes), Place.of(floor, index, ordinal, now), operation);
+        WorkMeter meter = new WorkMeter(writes);
+        Step step = new Step(new WriteSet(meter), Place.of(floor, index, ordinal, now), operation);
         Applied applied;
         try {
             OperationResult result = step.run(operation.command(), index);
@@ -109,7 +110,7 @@ public final class EntryApplier {
             applied = new Applied(refusal.result(), Position.NONE, index);
         }
         Remembered.OPERATIONS.put(writes, Keys.operation(operation.id()), remembered(applied, now), now);
-        return applied;
+        return new Applied(applied.result(), applied.position(), index, meter.work(step.writes));
     }
 
     /** The row by which a repeat of an operation is answered. */

@@ -1,9 +1,7 @@
 package dev.agora.core.store.apply;
 
 import dev.agora.core.model.MailboxId;
-import dev.agora.core.model.ThreadId;
 import dev.agora.core.store.row.StoredMailbox;
-import dev.agora.core.store.row.StoredThread;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -17,10 +15,10 @@ final class Load {
     private static final int MOST_ITEMS = 10_000;
 
     private final Set<MailboxId> mailboxes = new HashSet<>();
-    private final Set<ThreadId> threads = new HashSet<>();
+
     private long items;
 
-    /** Counts keywords or places of a message. */
+    /** Counts keywords or places of a message or a thread. */
     void add(int count) {
         items += count;
     }
@@ -28,11 +26,6 @@ final class Load {
     /** Counts the keywords of a mailbox, once. */
     void add(StoredMailbox mailbox) {
         items += mailboxes.add(mailbox.id()) ? mailbox.keywords().size() : 0;
-    }
-
-    /** Counts the places of a thread, once. */
-    void add(StoredThread thread) {
-        items += threads.add(thread.id()) ? thread.mailboxes().size() : 0;
     }
 
     boolean isFull() {

@@ -76,6 +76,7 @@ final class MessageChanges {
             Arrivals.requireAllowed(edit, flags.flags());
         }
         step.run();
+        edit.requireRoomForRows();
         MessagesChanged old = before.result();
         return new JobProgress(
                 step.reached,

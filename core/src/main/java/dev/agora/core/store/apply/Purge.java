@@ -15,6 +15,7 @@ import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +38,8 @@ final class Purge {
     private final WriteSet writes;
     private final Map<AccountThread, List<Removed>> threads = new LinkedHashMap<>();
     private final Set<BlobId> blobs = new LinkedHashSet<>();
+    private final Set<Map.Entry<AccountId, EmailId>> forgotten = new HashSet<>();
+    private final Map<AccountId, Overhead> overheads = new LinkedHashMap<>();
     private int keysLeft;
 
     private record AccountThread(AccountId account, ThreadId thread) {}
@@ -71,6 +74,7 @@ final class Purge {
         Purge step = new Purge(writes);
         boolean hasMoreRows = step.gather(now - grace, now);
         step.threads.forEach(step::leave);
+        step.overheads.values().forEach(Overhead::write);
         step.blobs.forEach(blob -> BlobUses.dropIfUnused(writes, blob));
         boolean hasMoreUploads = Uploads.forget(writes, now - grace, now);
         return hasMoreRows || hasMoreUploads || step.keysLeft == 0
@@ -146,6 +150,12 @@ final class Purge {
 
     private void forget(AccountId account, Removed gone) {
         StoredEmail email = gone.email;
+        // A message is due once for each mailbox that it has left.
+        if (forgotten.add(Map.entry(account, email.id()))) {
+            overheads
+                    .computeIfAbsent(account, _ -> new Overhead(writes, account))
+                    .count(email, null);
+        }
         writes.delete(Table.EMAILS, Keys.email(account, email.id()));
         writes.delete(Table.SUMMARIES, Keys.email(account, email.id()));
         BlobUses.forget(writes, email.content().blob(), account, email.id().value());

@@ -15,8 +15,9 @@ import dev.agora.core.store.row.StoredThread;
 import dev.agora.core.store.row.StoredThread.Share;
 import dev.agora.core.store.row.Table;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,11 +29,26 @@ final class ThreadRows {
     private final AccountId account;
     private final MailboxRows mailboxes;
     private final Load load;
-    private final SortedMap<ThreadId, StoredThread> before = new TreeMap<>();
-    private final SortedMap<ThreadId, StoredThread> now = new TreeMap<>();
+    private final SortedMap<ThreadId, Open> opened = new TreeMap<>();
 
-    /** Threads to which a message came, or that one left. */
-    private final Set<ThreadId> regrouped = new HashSet<>();
+    /** The rows of the last {@link #load}. A row is decoded only when its thread changes, because only then does {@link Load} count it. */
+    private final Map<ThreadId, byte @Nullable []> loaded = new HashMap<>();
+
+    /** A thread that is changed in place. It may be in thousands of mailboxes, which must not be copied for each message. */
+    private static final class Open {
+        final StoredThread before;
+        final SortedMap<MailboxId, Share> shares;
+        int emails;
+
+        /** Whether a message came to it, or left it. */
+        boolean isRegrouped;
+
+        Open(StoredThread before) {
+            this.before = before;
+            this.shares = new TreeMap<>(before.mailboxes());
+            this.emails = before.emails();
+        }
+    }
 
     ThreadRows(WriteSet writes, AccountId account, MailboxRows mailboxes, Load load) {
         this.writes = writes;
@@ -66,26 +82,17 @@ final class ThreadRows {
         if (old == null) {
             writes.put(Table.THREAD_PARTS, Keys.threadEmail(account, email.thread(), email.id()), new byte[0]);
         }
-        StoredThread thread = thread(email.thread());
-        load.add(thread);
-        SortedMap<MailboxId, Share> shares = new TreeMap<>();
+        Open thread = opened.computeIfAbsent(email.thread(), this::open);
         for (MailboxId mailbox : concerned) {
             Share less = old == null ? Share.NOTHING : share(old, mailbox);
             Share more = share(email, mailbox);
             if (!less.equals(more)) {
-                shares.put(
-                        mailbox, change(thread, mailbox, more.emails() - less.emails(), more.unread() - less.unread()));
+                change(thread, mailbox, more.emails() - less.emails(), more.unread() - less.unread());
             }
         }
-        if (!shares.isEmpty()) {
-            thread = thread.with(shares);
-            now.put(thread.id(), thread);
-        }
         int difference = (email.isVisible() ? 1 : 0) - (old != null && old.isVisible() ? 1 : 0);
-        if (difference != 0) {
-            now.put(thread.id(), thread.withEmails(thread.emails() + difference));
-            regrouped.add(thread.id());
-        }
+        thread.emails += difference;
+        thread.isRegrouped |= difference != 0;
     }
 
     private static Share share(StoredEmail email, MailboxId mailbox) {
@@ -93,9 +100,9 @@ final class ThreadRows {
         return place == null || place.isDeleted() ? Share.NOTHING : new Share(1, email.isUnread() ? 1 : 0);
     }
 
-    /** Updates the totals of a mailbox, and returns its new share of the thread. */
-    private Share change(StoredThread thread, MailboxId mailbox, int emails, int unread) {
-        Share old = thread.mailboxes().getOrDefault(mailbox, Share.NOTHING);
+    /** Updates the totals of a mailbox, and its share of the thread. */
+    private void change(Open thread, MailboxId mailbox, int emails, int unread) {
+        Share old = thread.shares.getOrDefault(mailbox, Share.NOTHING);
         Share share = old.with(emails, unread);
         int threads = Integer.signum(share.emails()) - Integer.signum(old.emails());
         int unreadThreads = Integer.signum(share.unread()) - Integer.signum(old.unread());
@@ -105,7 +112,7 @@ final class ThreadRows {
                     .ifPresent(found ->
                             mailboxes.put(found.withTotals(found.totals().withThreads(threads, unreadThreads))));
         }
-        return share;
+        thread.shares.compute(mailbox, (_, _) -> share.equals(Share.NOTHING) ? null : share);
     }
 
     /** Reads the threads of many messages at once, which takes half the time. */
@@ -113,34 +120,30 @@ final class ThreadRows {
         List<ThreadId> unread = emails.stream()
                 .map(StoredEmail::thread)
                 .distinct()
-                .filter(id -> !now.containsKey(id))
+                .filter(id -> !opened.containsKey(id))
                 .toList();
         List<byte @Nullable []> rows = writes.getAll(
                 Table.THREADS,
                 unread.stream().map(id -> Keys.thread(account, id)).toList());
+        loaded.clear();
         for (int index = 0; index < unread.size(); index++) {
-            open(unread.get(index), rows.get(index));
+            loaded.put(unread.get(index), rows.get(index));
         }
     }
 
-    private StoredThread thread(ThreadId id) {
-        StoredThread open = now.get(id);
-        return open == null ? open(id, writes.get(Table.THREADS, Keys.thread(account, id))) : open;
-    }
-
-    private StoredThread open(ThreadId id, byte @Nullable [] row) {
-        StoredThread open = row == null ? StoredThread.begin(id) : EmailCodec.thread(id, row);
-        before.put(id, open);
-        now.put(id, open);
-        return open;
+    private Open open(ThreadId id) {
+        byte[] row = loaded.containsKey(id) ? loaded.get(id) : writes.get(Table.THREADS, Keys.thread(account, id));
+        StoredThread thread = row == null ? StoredThread.begin(id) : EmailCodec.thread(id, row);
+        load.add(thread.mailboxes().size());
+        return new Open(thread);
     }
 
     /** Writes what changed; a thread to which a message came, or that one left, takes the next position. */
     void write(ChangeLog log) {
-        now.forEach((id, thread) -> {
-            StoredThread old = before.get(id);
-            boolean hasMoved =
-                    old == null || old.emails() != thread.emails() || (regrouped.contains(id) && log.isExact());
+        opened.forEach((id, open) -> {
+            StoredThread old = open.before;
+            StoredThread thread = new StoredThread(id, old.created(), old.last(), open.emails, open.shares);
+            boolean hasMoved = old.emails() != thread.emails() || (open.isRegrouped && log.isExact());
             if (hasMoved || !thread.equals(old)) {
                 writes.put(
                         Table.THREADS,

@@ -30,6 +30,11 @@ public final class WriteSet implements StateReader {
         return writes.computeIfAbsent(table, _ -> new TreeMap<>(Arrays::compareUnsigned));
     }
 
+    /** The number of keys that are set or removed. */
+    int size() {
+        return writes.values().stream().mapToInt(Map::size).sum();
+    }
+
     /** Sets a key. */
     void put(Table table, byte[] key, byte[] value) {
         writes(table).put(key, Optional.of(value));

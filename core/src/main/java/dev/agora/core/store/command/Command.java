@@ -23,6 +23,12 @@ import java.util.Optional;
 
 /** A change of the replicated state. All that is random or timed was chosen before and travels inside. Byte arrays are not copied: do not change them. */
 public sealed interface Command {
+    /** A command that works within one account. */
+    sealed interface OfAccount extends Command {
+        /** That account. */
+        AccountId account();
+    }
+
     /** Creates an account with INBOX, Drafts, Sent, Trash, Junk and Archive; the address is lower case. */
     record CreateAccount(String address, String passwordHash) implements Command {}
 
@@ -42,7 +48,7 @@ public sealed interface Command {
     record DeleteAccount(String address) implements Command {}
 
     /** Creates a mailbox and the levels above it; {@code role} is its special use in lower case, empty for none. */
-    record CreateMailbox(AccountId account, String name, String role) implements Command {
+    record CreateMailbox(AccountId account, String name, String role) implements OfAccount {
         /** A mailbox without a special use. */
         public CreateMailbox(AccountId account, String name) {
             this(account, name, "");
@@ -50,13 +56,13 @@ public sealed interface Command {
     }
 
     /** Deletes a mailbox. Its name is free at once; its messages go in steps, as a job. */
-    record DeleteMailbox(AccountId account, String name) implements Command {}
+    record DeleteMailbox(AccountId account, String name) implements OfAccount {}
 
     /** Renames a mailbox; those below it follow. */
-    record RenameMailbox(AccountId account, String from, String to) implements Command {}
+    record RenameMailbox(AccountId account, String from, String to) implements OfAccount {}
 
     /** Subscribes or unsubscribes a name. */
-    record Subscribe(AccountId account, String name, boolean subscribed) implements Command {}
+    record Subscribe(AccountId account, String name, boolean subscribed) implements OfAccount {}
 
     /** Delivers one message to recipients. */
     record Deliver(NewMessage message, List<Target> recipients) implements Command {
@@ -77,7 +83,7 @@ public sealed interface Command {
 
     /** Stores messages, each in all the mailboxes, in the place of another message if one is named; all or nothing. */
     record Append(AccountId account, List<MailboxId> mailboxes, List<Arrival> messages, Optional<Replaced> replaced)
-            implements Command {
+            implements OfAccount {
         /** Copies the lists. */
         public Append {
             mailboxes = List.copyOf(mailboxes);
@@ -114,7 +120,7 @@ public sealed interface Command {
     }
 
     /** Changes messages of a mailbox; UIDs that it does not hold are passed over, except by {@link Change.CopyTo}. Many are changed in steps, as a job. */
-    record ChangeMessages(AccountId account, MailboxId mailbox, UidSet uids, Change change) implements Command {}
+    record ChangeMessages(AccountId account, MailboxId mailbox, UidSet uids, Change change) implements OfAccount {}
 
     /** The change to apply to the messages. */
     sealed interface Change {
@@ -141,7 +147,7 @@ public sealed interface Command {
     }
 
     /** Sets entries of a mailbox, or of the account without one (RFC 5464); all or none. */
-    record SetMetadata(AccountId account, Optional<MailboxId> mailbox, List<Entry> entries) implements Command {
+    record SetMetadata(AccountId account, Optional<MailboxId> mailbox, List<Entry> entries) implements OfAccount {
         /** Copies the list. */
         public SetMetadata {
             entries = List.copyOf(entries);
@@ -152,7 +158,7 @@ public sealed interface Command {
     }
 
     /** Changes messages by their ids. A refusal for one message does not affect the others. Where they are too much for one operation, the result has outcomes for the first ones only. */
-    record ChangeEmails(AccountId account, List<EmailChange> changes) implements Command {
+    record ChangeEmails(AccountId account, List<EmailChange> changes) implements OfAccount {
         /** Most messages that one command changes. */
         public static final int MOST_CHANGES = 500;
 
@@ -163,13 +169,13 @@ public sealed interface Command {
     }
 
     /** Sets properties of a mailbox, or creates one when none is named. */
-    record ChangeMailbox(AccountId account, Optional<MailboxId> mailbox, MailboxFields fields) implements Command {}
+    record ChangeMailbox(AccountId account, Optional<MailboxId> mailbox, MailboxFields fields) implements OfAccount {}
 
     /** Deletes a mailbox by its id, as {@link DeleteMailbox} does; one with messages only when {@code removesEmails}. */
-    record DropMailbox(AccountId account, MailboxId mailbox, boolean removesEmails) implements Command {}
+    record DropMailbox(AccountId account, MailboxId mailbox, boolean removesEmails) implements OfAccount {}
 
     /** Creates, sets and removes small objects, each for itself. */
-    record SetObjects(AccountId account, ObjectKind kind, List<ObjectChange> changes) implements Command {
+    record SetObjects(AccountId account, ObjectKind kind, List<ObjectChange> changes) implements OfAccount {
         /** Copies the list. */
         public SetObjects {
             changes = List.copyOf(changes);
@@ -183,19 +189,19 @@ public sealed interface Command {
     }
 
     /** Keeps bytes that a client gave, until a message names them or {@link Purge} forgets them. */
-    record Upload(AccountId account, Body content) implements Command {}
+    record Upload(AccountId account, Body content) implements OfAccount {}
 
     /** Does {@code command} if the account's objects of a type stand at {@code state}, else refuses it. */
-    record IfInState(AccountId account, ChangeType type, Position state, Command command) implements Command {}
+    record IfInState(AccountId account, ChangeType type, Position state, Command command) implements OfAccount {}
 
     /** Does {@code command} if the account with that address has the {@code AccountState} {@code state}, else refuses it. */
     record IfAccountInState(String address, String state, Command command) implements Command {}
 
     /** Does the next step of a job, named by the operation that began it. */
-    record Continue(AccountId account, OperationId job) implements Command {}
+    record Continue(AccountId account, OperationId job) implements OfAccount {}
 
     /** Sessions were told of all messages below a UID: they are not recent any more (RFC 3501 §2.3.2). Nothing else changes, no position either. */
-    record Announced(AccountId account, MailboxId mailbox, long below) implements Command {}
+    record Announced(AccountId account, MailboxId mailbox, long below) implements OfAccount {}
 
     /** Stores a setting; an empty value removes it. */
     record PutSetting(String key, byte[] value) implements Command {}
@@ -215,7 +221,7 @@ public sealed interface Command {
     record SkipIds(long highest) implements Command {}
 
     /** Gives a mailbox a new UIDVALIDITY if it still has the {@code former} one, because clients may know other mail by its UIDs. The UIDs stay. */
-    record RaiseUidValidity(AccountId account, MailboxId mailbox, long former) implements Command {}
+    record RaiseUidValidity(AccountId account, MailboxId mailbox, long former) implements OfAccount {}
 
     /** Switches on a format of the log. */
     record FormatVersion(int version) implements Command {}
@@ -242,7 +248,7 @@ public sealed interface Command {
      * Removes the rows that tell clients of deletions. A client that asks for older changes must synchronise from
      * scratch.
      */
-    record RemoveTombstones(AccountId account, List<Tombstone> tombstones) implements Command {
+    record RemoveTombstones(AccountId account, List<Tombstone> tombstones) implements OfAccount {
         /** Copies the list. */
         public RemoveTombstones {
             tombstones = List.copyOf(tombstones);

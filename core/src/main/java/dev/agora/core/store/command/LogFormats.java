@@ -75,9 +75,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, a mailbox gets a new UIDVALIDITY when two histories have given out its UIDs, and no new one is below command time (ADR 101). */
     public static final int RAISED_VALIDITY = 19;
 
+    /** From this format on, the quota also bounds what rows take beside the messages' octets, and the keywords in a mailbox's row are short together (ADR 118). */
+    public static final int COUNTED_OVERHEAD = 20;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            RAISED_VALIDITY,
+            COUNTED_OVERHEAD,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

@@ -47,7 +47,8 @@ public final class ResultCodec {
     public static AppliedRecord record(Applied applied) {
         AppliedRecord.Builder record = AppliedRecord.newBuilder()
                 .setPosition(applied.position().value())
-                .setEntryIndex(applied.entryIndex());
+                .setEntryIndex(applied.entryIndex())
+                .setWork(applied.work());
         switch (applied.result()) {
             case OperationResult.Refused r -> record.setRefused(record(r));
             case OperationResult.AccountChanged r ->
@@ -72,7 +73,8 @@ public final class ResultCodec {
 
     /** Reads one result. */
     public static Applied applied(AppliedRecord record) {
-        return new Applied(result(record), new Position(record.getPosition()), record.getEntryIndex());
+        return new Applied(
+                result(record), new Position(record.getPosition()), record.getEntryIndex(), record.getWork());
     }
 
     private static OperationResult result(AppliedRecord r) {

@@ -61,6 +61,15 @@ public final class Flags {
         return Collections.unmodifiableSortedSet(set);
     }
 
+    /** The characters of those flags that are no system flags. */
+    public static int keywordCharacters(Collection<String> flags) {
+        int characters = 0;
+        for (String flag : flags) {
+            characters += flag.startsWith("\\") ? 0 : flag.length();
+        }
+        return characters;
+    }
+
     /** Whether each is an allowed flag and they are not too many. */
     public static boolean areAllowed(Collection<String> flags) {
         return flags.size() <= MAX_FLAGS && flags.stream().allMatch(Flags::isAllowed);

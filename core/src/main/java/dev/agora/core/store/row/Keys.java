@@ -129,6 +129,11 @@ public final class Keys {
         return text("uploaded " + account);
     }
 
+    /** The octets that the rows of an account's messages take beyond the usual. */
+    public static byte[] overhead(AccountId account) {
+        return text("overhead " + account);
+    }
+
     /** The prefix of an account's counted uploads, and the key of the time at which they begin. */
     public static byte[] uploads(AccountId account) {
         return join(text("uploads "), account(account));

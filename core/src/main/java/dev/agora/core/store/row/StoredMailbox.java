@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /**
  * A mailbox's row.
@@ -29,6 +30,9 @@ public record StoredMailbox(
         SortedSet<String> keywords) {
     /** Keywords that a row names; a client hears of others with the first message that has them. */
     private static final int MOST_KEYWORDS = 100;
+
+    /** Their characters together. The row is written again with each change of a message. */
+    private static final int MOST_KEYWORD_CHARACTERS = 2048;
 
     /** UIDVALIDITY, the next UID, and the UID from which on messages were told to no session yet. */
     public record Uids(long validity, long next, long firstRecent) {}
@@ -136,16 +140,21 @@ public record StoredMailbox(
         return true;
     }
 
-    /** The same, knowing a message's keywords too, as far as there is room. */
-    public StoredMailbox withKeywords(SortedSet<String> more) {
+    /** The same, knowing a message's keywords too, as far as there is room. {@code boundsCharacters} is asked only for a new keyword. */
+    public StoredMailbox withKeywords(SortedSet<String> more, BooleanSupplier boundsCharacters) {
         if (keywords.size() >= MOST_KEYWORDS || knows(more)) {
             return this;
         }
         SortedSet<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         all.addAll(keywords);
-        more.stream()
-                .filter(flag -> !flag.startsWith("\\") && all.size() < MOST_KEYWORDS)
-                .forEach(all::add);
+        int left = boundsCharacters.getAsBoolean()
+                ? MOST_KEYWORD_CHARACTERS - Flags.keywordCharacters(keywords)
+                : Integer.MAX_VALUE;
+        for (String flag : more) {
+            if (!flag.startsWith("\\") && all.size() < MOST_KEYWORDS && flag.length() <= left && all.add(flag)) {
+                left -= flag.length();
+            }
+        }
         return new StoredMailbox(
                 id,
                 parent,

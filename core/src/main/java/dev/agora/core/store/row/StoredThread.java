@@ -4,7 +4,6 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
 import java.util.Collections;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -37,24 +36,6 @@ public record StoredThread(
     /** A thread before its first message. */
     public static StoredThread begin(ThreadId id) {
         return new StoredThread(id, Position.NONE, Position.NONE, 0, Collections.emptySortedMap());
-    }
-
-    /** The same with other shares of some mailboxes. */
-    public StoredThread with(Map<MailboxId, Share> changed) {
-        TreeMap<MailboxId, Share> shares = new TreeMap<>(mailboxes);
-        changed.forEach((mailbox, share) -> {
-            if (share.equals(Share.NOTHING)) {
-                shares.remove(mailbox);
-            } else {
-                shares.put(mailbox, share);
-            }
-        });
-        return new StoredThread(id, created, last, emails, shares);
-    }
-
-    /** The same with so many messages. */
-    public StoredThread withEmails(int count) {
-        return new StoredThread(id, created, last, count, mailboxes);
     }
 
     /** The same at other positions. */

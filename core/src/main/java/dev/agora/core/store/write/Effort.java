@@ -5,18 +5,31 @@ import dev.agora.core.store.command.Command;
 /** Estimates the memory that applying an operation takes, counted in messages. Its size does not tell: twenty bytes can copy 500 messages. Pure. See ADR 70. */
 final class Effort {
     /** A step of a job changes no more. */
-    private static final int OF_A_STEP = 500;
+    static final int OF_A_STEP = 500;
 
     /** What one entry may have. All its changes are in memory together, on each replica, and again after a restart. */
     static final int MOST = OF_A_STEP + 200;
 
-    /** The least of a change of messages. Two messages can rewrite the rows of 200 mailboxes with their keywords, which is 5 MB. */
+    /** The least of a change of messages, which can rewrite the rows of their mailboxes and threads. */
     private static final int OF_A_CHANGE = 50;
+
+    /** One message is in 100 mailboxes at most, whose rows have 300 KB. */
+    private static final int OF_ONE_MESSAGE = 10;
 
     /** So many mailboxes of an append count as one message, by the same measure. */
     private static final int MAILBOXES_AS_ONE = 4;
 
     private Effort() {}
+
+    /** As {@link #of}, for an account's first operation in an entry, so that many users who each read a message share one. */
+    static int ofFirst(Command command) {
+        return switch (command) {
+            case Command.ChangeMessages change when change.uids().size() == 1 -> OF_ONE_MESSAGE;
+            case Command.ChangeEmails change when change.changes().size() == 1 -> OF_ONE_MESSAGE;
+            case Command.IfInState conditional -> ofFirst(conditional.command());
+            default -> of(command);
+        };
+    }
 
     /** From 0, for an operation that its size bounds, to 500. */
     static int of(Command command) {

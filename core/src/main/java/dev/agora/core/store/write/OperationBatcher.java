@@ -1,5 +1,6 @@
 package dev.agora.core.store.write;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Position;
@@ -8,6 +9,7 @@ import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.LaneTimer;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.CommandCodec;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.wireformat.store.OperationRecord;
@@ -15,9 +17,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +44,7 @@ final class OperationBatcher {
     private final Destination destination;
     private final Lane lane;
     private final Ticker ticker;
+    private final HeavyAccounts heavy;
     private final CommitDelay delay = new CommitDelay();
     private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
     /** What waits or is under way. An operation that is tried again joins itself here: a second copy would make a slow disk or link slower still. */
@@ -67,6 +72,7 @@ final class OperationBatcher {
         this.destination = destination;
         this.lane = lane;
         this.ticker = ticker;
+        this.heavy = new HeavyAccounts(ticker);
     }
 
     /** Submits an operation; safe for all threads. */
@@ -85,6 +91,8 @@ final class OperationBatcher {
                     operation.id(),
                     record,
                     record.getSerializedSize() + OVERHEAD_BYTES,
+                    operation.command() instanceof Command.OfAccount own ? own.account() : null,
+                    Effort.ofFirst(operation.command()),
                     Effort.of(operation.command()),
                     outcomes.getLast()));
         }
@@ -153,7 +161,7 @@ final class OperationBatcher {
                         batch.stream().map(Waiting::operation).toList())
                 .thenCompose(destination::send)
                 .whenComplete((outcomes, failure) -> {
-                    lane.runHereOrExecute(() -> landed(batch, begunNanos));
+                    lane.runHereOrExecute(() -> landed(batch, outcomes == null ? List.of() : outcomes, begunNanos));
                     for (int index = 0; index < batch.size(); index++) {
                         batch.get(index)
                                 .outcome
@@ -166,7 +174,14 @@ final class OperationBatcher {
         destination.expectMore(!queue.isEmpty());
     }
 
-    private void landed(List<Waiting> batch, long begunNanos) {
+    private void landed(List<Waiting> batch, List<CommitOutcome<Applied>> outcomes, long begunNanos) {
+        for (int index = 0; index < outcomes.size(); index++) {
+            Waiting done = batch.get(index);
+            if (done.account != null
+                    && outcomes.get(index) instanceof CommitOutcome.Committed<Applied>(Applied applied)) {
+                heavy.applied(done.account, done.effort, done.bytes, applied.work());
+            }
+        }
         isUnderWay = false;
         batch.forEach(waiting -> unanswered.remove(waiting.id));
         long deliveries = batch.stream().filter(Waiting::isDelivery).count();
@@ -175,10 +190,12 @@ final class OperationBatcher {
         plan();
     }
 
-    /** Light operations pass those for whose {@link Effort} the batch has no room, so that mail does not wait for all bulk changes. */
+    /** Light operations pass those for whose {@link Effort} the batch has no room, so that mail does not wait for all bulk changes. An account that has had its turn goes behind the others. */
     private List<Waiting> nextBatch() {
         List<Waiting> batch = new ArrayList<>();
         List<Waiting> passed = new ArrayList<>();
+        List<Waiting> behindOwn = new ArrayList<>();
+        Set<@Nullable AccountId> served = new HashSet<>();
         long bytes = 0;
         int effort = 0;
         for (Waiting next = queue.peek(); next != null; next = queue.peek()) {
@@ -186,14 +203,19 @@ final class OperationBatcher {
             if (!fits || batch.size() == Position.OPERATIONS_PER_ENTRY || (next.isBarrier() && !batch.isEmpty())) {
                 break;
             }
-            if (effort + next.effort > Effort.MOST) {
-                passed.add(queue.remove());
+            boolean isServed = served.contains(next.account);
+            int more = Math.max(
+                    isServed ? next.effort : next.firstEffort, next.account == null ? 0 : heavy.effort(next.account));
+            if (effort + more > Effort.MOST) {
+                (isServed ? behindOwn : passed).add(queue.remove());
             } else {
                 bytes += next.bytes;
-                effort += next.effort;
+                effort += more;
+                served.add(next.account);
                 batch.add(queue.remove());
             }
         }
+        passed.addAll(behindOwn);
         passed.reversed().forEach(queue::addFirst);
         queuedBytes -= bytes;
         return batch;
@@ -204,6 +226,8 @@ final class OperationBatcher {
             OperationId id,
             OperationRecord operation,
             int bytes,
+            @Nullable AccountId account,
+            int firstEffort,
             int effort,
             CompletableFuture<CommitOutcome<Applied>> outcome) {
         boolean isDelivery() {

@@ -9,6 +9,7 @@ import dev.agora.core.model.BlobId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
+import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;
@@ -22,6 +23,7 @@ import dev.agora.core.store.command.CommandCodec;
 import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.Operation;
+import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.wireformat.store.OperationRecord;
 import java.nio.file.Path;
@@ -34,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -172,13 +175,62 @@ class OperationBatcherTest {
                 .containsExactly(14, 6);
     }
 
+    @Test
+    void letsManyUsersWhoEachChangeOneMessageShareAnEntry() throws Exception {
+        assertThat(batchesOf(IntStream.rangeClosed(1, 80)
+                        .mapToObj(account -> expunge(account, 1))
+                        .toArray(Command[]::new)))
+                .containsExactly(70, 10);
+    }
+
+    @Test
+    void letsAccountsTakeTurnsWithTheirBulkChanges() throws Exception {
+        SlowDestination slow = new SlowDestination();
+        batcher = new OperationBatcher(slow, lane, Ticker.system());
+
+        send(slow, COPY, COPY, COPY, expunge(2, 500));
+
+        assertThat(slow.sent.get(1))
+                .isEqualTo(CommandCodec.record(new Operation(new OperationId(0, 3), NOW, expunge(2, 500))));
+    }
+
+    @Test
+    void takesOneOperationAtATimeOfAnAccountWhoseWorkWasUnexpected() throws Exception {
+        SlowDestination slow = new SlowDestination();
+        slow.outcome = new CommitOutcome.Committed<>(new Applied(new OperationResult.Done(), Position.NONE, 1, 600));
+        AtomicLong now = new AtomicLong();
+        batcher = new OperationBatcher(slow, lane, now::get);
+        Command small = expunge(1, 1);
+
+        send(slow, COPY);
+        assertThat(send(slow, small, small, small))
+                .as("a bulk change is no surprise")
+                .containsExactly(3);
+        assertThat(send(slow, small, small, small, expunge(2, 1))).containsExactly(2, 1, 1);
+        send(slow, SMALL);
+        now.addAndGet(Duration.ofMinutes(2).toNanos());
+        assertThat(send(slow, small, small, small)).containsExactly(3);
+    }
+
+    private static Command expunge(int account, int messages) {
+        return new Command.ChangeMessages(
+                new AccountId(account), new MailboxId(1), UidSet.range(1, messages), new Command.Change.Expunge());
+    }
+
     private List<Integer> batchesOf(Command... commands) throws Exception {
         SlowDestination slow = new SlowDestination();
+        batcher = new OperationBatcher(slow, lane, Ticker.system());
+        return send(slow, commands);
+    }
+
+    /** Returns the sizes of their batches. */
+    private List<Integer> send(SlowDestination slow, Command... commands) throws Exception {
+        slow.batches.clear();
         slow.done.complete(null);
         List<Operation> operations = IntStream.range(0, commands.length)
                 .mapToObj(id -> new Operation(new OperationId(0, id), NOW, commands[id]))
                 .toList();
-        for (var outcome : new OperationBatcher(slow, lane, Ticker.system()).submit(operations)) {
+        for (var outcome : batcher.submit(operations)) {
             outcome.get(30, TimeUnit.SECONDS);
         }
         return slow.batches;
@@ -187,12 +239,15 @@ class OperationBatcherTest {
     /** Notes how many operations each batch has, and answers once it is told to. */
     private static final class SlowDestination implements OperationBatcher.Destination {
         final List<Integer> batches = new CopyOnWriteArrayList<>();
+        final List<OperationRecord> sent = new CopyOnWriteArrayList<>();
         final CompletableFuture<Void> done = new CompletableFuture<>();
+        volatile CommitOutcome<Applied> outcome = new CommitOutcome.Unknown<>("slow");
 
         @Override
         public CompletionStage<List<CommitOutcome<Applied>>> send(List<OperationRecord> operations) {
             batches.add(operations.size());
-            return done.thenApply(_ -> Collections.nCopies(operations.size(), new CommitOutcome.Unknown<>("slow")));
+            sent.addAll(operations);
+            return done.thenApply(_ -> Collections.nCopies(operations.size(), outcome));
         }
 
         @Override
