@@ -28,7 +28,12 @@ final class DecodedBytes extends ByteSource {
     }
 
     @Override
-    synchronized void copy(int from, byte[] target, int offset, int count) {
+    void copy(int from, byte[] target, int offset, int count) {
+        // One octet may stand behind megabytes of line breaks.
+        Turns.runWhole(() -> decode(from, target, offset, count));
+    }
+
+    private synchronized void decode(int from, byte[] target, int offset, int count) {
         if (from < reached) {
             decoder = new Decoder(body, isBase64);
             reached = 0;

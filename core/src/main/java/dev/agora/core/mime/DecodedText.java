@@ -34,7 +34,11 @@ public final class DecodedText {
 
     /** A parameter by its name, also one in pieces, in a charset (RFC 2231) or in encoded words; empty text when it is not there. */
     public static String ofParameter(FieldValue field, String name) {
-        FieldValue joined = new FieldValue(field.value(), field.joined());
+        return ofJoinedParameter(new FieldValue(field.value(), field.joined()), name);
+    }
+
+    /** The same for a field whose pieces are {@link FieldValue#joined} already, so that a reader of all its parameters joins them once. */
+    public static String ofJoinedParameter(FieldValue joined, String name) {
         String extended = joined.parameter(name + "*");
         Matcher parts = EXTENDED_VALUE.matcher(extended);
         if (extended.isEmpty() || !parts.matches()) {

@@ -22,7 +22,9 @@ import java.util.regex.Pattern;
  */
 public record FieldValue(String value, Map<String, String> parameters) {
     private static final int MOST_PARAMETERS = 64;
-    private static final Pattern PIECE = Pattern.compile("(.+)\\*([0-9]{1,9})\\*?");
+
+    /** A name has 127 characters at most (RFC 6838 §4.3). */
+    private static final Pattern PIECE = Pattern.compile("(.{1,127})\\*([0-9]{1,9})\\*?");
 
     /** Copies the parameters, keeping their order. */
     public FieldValue {

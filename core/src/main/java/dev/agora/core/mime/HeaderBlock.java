@@ -1,5 +1,6 @@
 package dev.agora.core.mime;
 
+import dev.agora.core.runtime.Turns;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,6 +19,9 @@ public final class HeaderBlock {
     /** A field of three octets takes some hundred in memory. */
     static final int MOST_FIELDS = 10_000;
 
+    /** A header of this size is gone through in well under a millisecond. */
+    private static final int QUICK_OCTETS = 16 * 1024;
+
     private final MessageBytes bytes;
     private final int end;
     /** Where each field begins, then where the last one ends. */
@@ -34,14 +38,14 @@ public final class HeaderBlock {
         return at(message, 0, message.size());
     }
 
-    /** The header that begins at {@code start}: all up to and with the first empty line, or to {@code limit}. */
+    /** The header that begins at {@code start}: all up to and with the first empty line. It goes to {@code limit} when there is none as far as fields are looked for. */
     static HeaderBlock at(MessageBytes bytes, int start, int limit) {
         int readable = Math.min(limit - start, MOST_OCTETS) + start;
         int[] starts = new int[32];
         int count = 0;
         int line = start;
         int end = limit;
-        while (line < limit) {
+        while (line < readable) {
             int next = Lines.next(bytes, line, limit);
             if (Lines.isEmpty(bytes, line, next)) {
                 end = next;
@@ -71,6 +75,10 @@ public final class HeaderBlock {
 
     /** The fields whose name is accepted, as they are written, and the empty line after the header, if there is one (RFC 9051 §6.4.5.1). */
     public Slice fields(Predicate<String> accepted) {
+        return end - start() <= QUICK_OCTETS ? select(accepted) : Turns.whole(() -> select(accepted));
+    }
+
+    private Slice select(Predicate<String> accepted) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (int index = 0; index < starts.length - 1; index++) {
             int field = starts[index];

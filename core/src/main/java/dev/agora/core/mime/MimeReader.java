@@ -3,9 +3,13 @@ package dev.agora.core.mime;
 import dev.agora.core.mime.PartStructure.Embedded;
 import dev.agora.core.mime.PartStructure.Labels;
 import dev.agora.core.mime.PartStructure.Place;
+import dev.agora.core.runtime.Turns;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +25,9 @@ final class MimeReader {
     /** Of all enclosed messages together. An address of two octets takes a hundred in memory. */
     private static final int MOST_ADDRESSES = 20_000;
 
+    /** A message of this size is read within some milliseconds, whatever it holds. */
+    static final int QUICK_OCTETS = 256 * 1024;
+
     private static final int LONGEST_BOUNDARY = 256;
 
     private static final String DASHES = "--";
@@ -31,11 +38,17 @@ final class MimeReader {
     private final Window window;
     /** Of the multiparts around the line, the outermost first. */
     private final List<String> boundaries = new ArrayList<>();
+    /** How often each boundary is among them. Millions of lines may look like one. */
+    private final Map<String, Integer> open = new HashMap<>();
+
     /** Where the current part of each of them begins. */
     private final int[] partStarts = new int[DEEPEST];
 
     /** Where the line begins that is to be read now. */
     private int line;
+
+    /** Where the line's text ends, before its blanks; {@link #NONE} until it is needed. Each multipart that the line closes asks, and it may have megabytes of blanks. */
+    private int textEnd = NONE;
 
     private int linesPassed;
     private int parts;
@@ -55,7 +68,8 @@ final class MimeReader {
 
     static PartStructure read(MessageBytes message) {
         MimeReader reader = new MimeReader(message);
-        return reader.part(reader.header(), MediaType.PLAIN, 0);
+        Supplier<PartStructure> parse = () -> reader.part(reader.header(), MediaType.PLAIN, 0);
+        return message.size() <= QUICK_OCTETS ? parse.get() : Turns.whole(parse);
     }
 
     /** Reads to the beginning of the body. */
@@ -136,12 +150,13 @@ final class MimeReader {
         List<PartStructure> children = new ArrayList<>();
         int level = boundaries.size();
         boundaries.add(boundary);
+        open.merge(boundary, 1, Integer::sum);
         passText();
         while (new Delimiter(level, false).equals(delimiter())) {
             pass();
             partStarts[level] = line;
             if (parts >= MOST_PARTS - 1 || headerOctets >= MOST_HEADER_OCTETS) {
-                boundaries.removeLast();
+                close();
                 children.add(part(header(), otherwise, depth + 1));
                 return children;
             }
@@ -150,8 +165,16 @@ final class MimeReader {
         if (!children.isEmpty() && new Delimiter(level, true).equals(delimiter())) {
             pass();
         }
-        boundaries.removeLast();
+        close();
         return children;
+    }
+
+    private void close() {
+        open.computeIfPresent(boundaries.removeLast(), (_, count) -> count == 1 ? null : count - 1);
+    }
+
+    private int levelOf(String boundary) {
+        return open.containsKey(boundary) ? boundaries.lastIndexOf(boundary) : NONE;
     }
 
     /** Passes what is left of a part. The line end before a delimiter belongs to the delimiter. */
@@ -181,6 +204,7 @@ final class MimeReader {
     private void pass() {
         line = Math.min(window.indexOf((byte) '\n', line) + 1, bytes.size());
         linesPassed++;
+        textEnd = NONE;
     }
 
     private boolean isInPart() {
@@ -193,18 +217,17 @@ final class MimeReader {
         if (from > bytes.size() || window.at(line) != '-' || window.at(line + 1) != '-') {
             return null;
         }
-        int to = Lines.next(bytes, from, bytes.size());
+        int to = textEnd == NONE ? window.indexOf((byte) '\n', from) : textEnd;
         while (to > from && " \t\r\n".indexOf(bytes.at(to - 1)) >= 0) {
             to--;
         }
+        textEnd = to;
         if (to - from > LONGEST_BOUNDARY + DASHES.length()) {
             return null;
         }
         String text = Slice.of(bytes, from, to).toString();
-        int parted = boundaries.lastIndexOf(text);
-        int closed = text.endsWith(DASHES)
-                ? boundaries.lastIndexOf(text.substring(0, text.length() - DASHES.length()))
-                : NONE;
+        int parted = levelOf(text);
+        int closed = text.endsWith(DASHES) ? levelOf(text.substring(0, text.length() - DASHES.length())) : NONE;
         int level = Math.max(parted, closed);
         return level == NONE ? null : new Delimiter(level, level == closed);
     }

@@ -11,26 +11,40 @@ public final class Preview {
     /** HTML often has many styles before its first word. */
     private static final int MOST_HTML_OCTETS = 128 * 1024;
 
+    /** Of all texts that are tried. A sender may give a thousand that show nothing. */
+    private static final int MOST_TRIED_OCTETS = 4 * MOST_HTML_OCTETS;
+
     private static final char GRAPHEME_JOINER = '\u034F';
+
+    private int triedOctets;
 
     private Preview() {}
 
     /** Of the first text with words that a reader sees, also in a forwarded message; empty when there is none. */
     public static String of(MimePart part) {
+        return new Preview().first(part);
+    }
+
+    private String first(MimePart part) {
         MediaType type = part.type();
         if (isText(type, "PLAIN")) {
-            return words(PartText.of(part, MOST_OCTETS), true);
+            return words(text(part, MOST_OCTETS), true);
         }
         if (isText(type, "HTML")) {
-            return words(VisibleText.withoutDescriptions(PartText.of(part, MOST_HTML_OCTETS)), false);
+            return words(VisibleText.withoutDescriptions(text(part, MOST_HTML_OCTETS)), false);
         }
         for (MimePart inner : shownIn(part)) {
-            String words = of(inner);
-            if (!words.isEmpty()) {
+            String words = first(inner);
+            if (!words.isEmpty() || triedOctets >= MOST_TRIED_OCTETS) {
                 return words;
             }
         }
         return "";
+    }
+
+    private String text(MimePart part, int mostOctets) {
+        triedOctets += Math.min(part.body().size(), mostOctets);
+        return PartText.of(part, mostOctets);
     }
 
     /** The parts in a part, attached files last; of alternatives, plain text comes first. */

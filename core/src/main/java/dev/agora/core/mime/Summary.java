@@ -1,5 +1,6 @@
 package dev.agora.core.mime;
 
+import dev.agora.core.runtime.Turns;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,10 @@ public record Summary(
 
     /** Takes a message apart, whatever it holds. */
     public static Summary of(MessageBytes message) {
+        return message.size() <= MimeReader.QUICK_OCTETS ? read(message) : Turns.whole(() -> read(message));
+    }
+
+    private static Summary read(MessageBytes message) {
         MimePart root = MimePart.of(message);
         HeaderBlock header = root.headerBlock();
         List<String> references = MessageIds.of(header.lastValue("References").orElse(""));

@@ -11,6 +11,11 @@ import java.util.function.UnaryOperator;
 public final class LinearText {
     private static final int SHORT = 1024;
     private static final int PIECE = 256;
+
+    /** No language has so many marks in a row (UAX #15 §13), and the JDK sorts them by insertion. */
+    private static final int MOST_MARKS = 32;
+
+    private static final int FIRST_MARK = 0x300;
     /** For a longer text, {@link String#contains} may take as long as for so many searches. */
     private static final int SHORT_SEARCH = 32;
 
@@ -32,7 +37,7 @@ public final class LinearText {
         return normalized(text, Normalizer.Form.NFC);
     }
 
-    /** In a normal form of UAX #15. In a long text, a heap of hundreds of accents on one letter is ordered only in parts. */
+    /** In a normal form of UAX #15. In a long text, a heap of more than {@value #MOST_MARKS} accents on one letter is ordered only in parts. */
     public static String normalized(String text, Normalizer.Form form) {
         return inPieces(text, piece -> Normalizer.normalize(piece, form));
     }
@@ -81,14 +86,17 @@ public final class LinearText {
         return changed.toString();
     }
 
-    /** Where a piece ends: behind all that belongs to its last letter, unless that is as long as a piece. */
+    /** Where a piece ends: behind all that belongs to its last letter, or within a heap of marks. */
     private static int end(String text, int from) {
-        int to = Math.min(from + PIECE, text.length());
-        if (to < text.length() && Character.isSurrogatePair(text.charAt(to - 1), text.charAt(to))) {
-            to++;
-        }
-        while (to < text.length() && to < from + 2 * PIECE && joins(text.codePointAt(to))) {
-            to = text.offsetByCodePoints(to, 1);
+        int to = from;
+        int marks = 0;
+        while (to < text.length() && marks < MOST_MARKS) {
+            int character = text.codePointAt(to);
+            marks = character >= FIRST_MARK && joins(character) ? marks + 1 : 0;
+            if (marks == 0 && to - from >= PIECE) {
+                break;
+            }
+            to += Character.charCount(character);
         }
         return to;
     }

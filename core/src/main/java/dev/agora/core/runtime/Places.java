@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.concurrent.Semaphore;
 
-/** Limits how much work of one holder runs at once, so that no user holds up the others. Further work waits. Safe for all threads. */
+/** Limits how much work of one holder runs at once, so that no user holds up the others. Further work waits, in order. Safe for all threads. */
 public final class Places {
     private final int atOnce;
     private final Cache<Object, Semaphore> holders =
@@ -17,6 +17,6 @@ public final class Places {
 
     /** The places of a holder, which are kept for as long as somebody refers to them. */
     public Semaphore of(Object holder) {
-        return holders.get(holder, _ -> new Semaphore(atOnce));
+        return holders.get(holder, _ -> new Semaphore(atOnce, true));
     }
 }

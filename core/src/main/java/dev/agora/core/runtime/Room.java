@@ -29,6 +29,9 @@ public final class Room {
     /** For the envelopes and message buffers of LMTP, so that busy users do not stop the mail. */
     public static final Room DELIVERIES = ofUsers(HEAP / 8);
 
+    /** For the files of IMAP's unfinished appends: a budget of the disk. An account's share holds the largest message that can be configured. */
+    public static final Room SPOOLS = new Room(8L << 30, 8);
+
     /** A holder has little while it has no more than the whole divided by this. */
     private static final int LITTLE_PART = 64;
 

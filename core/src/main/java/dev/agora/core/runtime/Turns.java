@@ -1,9 +1,11 @@
 package dev.agora.core.runtime;
 
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Has long tasks take turns, on all processors but one. A virtual thread keeps its processor until it waits, and the scheduler may prefer those who have just waited
@@ -16,18 +18,29 @@ public final class Turns {
     private static final AtomicLongArray PROCESSORS =
             free(Math.max(1, Runtime.getRuntime().availableProcessors() - 1), System.nanoTime());
 
-    /** When the present turn of each thread began. */
-    private static final ThreadLocal<long[]> BEGAN = ThreadLocal.withInitial(() -> new long[1]);
+    /** An account stands in line once for each processor, however many threads it has. */
+    private static final Places IN_LINE = new Places(PROCESSORS.length());
+
+    private static final ThreadLocal<Taker> TAKERS = ThreadLocal.withInitial(Taker::new);
 
     private final AtomicLongArray free;
     private final LongSupplier nanos;
     private final LongConsumer waiting;
-    private final long[] began = BEGAN.get();
+    private final Taker taker = TAKERS.get();
+
+    /** The state of one thread. */
+    private static final class Taker {
+        /** The threads that work for no account count as one. */
+        Object account = Turns.class;
+
+        long beganNanos;
+        boolean hasPlace;
+    }
 
     /** Begins a turn. */
     public Turns() {
         this(PROCESSORS, System::nanoTime, LockSupport::parkNanos);
-        began[0] = nanos.getAsLong();
+        taker.beganNanos = nanos.getAsLong();
     }
 
     /**
@@ -47,6 +60,27 @@ public final class Turns {
         return new Turns(PROCESSORS, System::nanoTime, LockSupport::parkNanos);
     }
 
+    /** Says for whom this thread works from now on: an account, or any other key that is to count as one. Turns are shared between accounts, not between threads (ADR 117). */
+    public static void takeFor(Object account) {
+        TAKERS.get().account = account;
+    }
+
+    /**
+     * Runs a computation that cannot stop for turns, because a library does it or because it holds much memory. Those of one account leave a processor to the others.
+     * It must not wait for a client or for another node.
+     */
+    public static <T> T whole(Supplier<T> computation) {
+        return inner().inPlace(computation);
+    }
+
+    /** As {@link #whole}, without a result. */
+    public static void runWhole(Runnable computation) {
+        var _ = whole(() -> {
+            computation.run();
+            return true;
+        });
+    }
+
     /** So many processors, which are free from {@code now} on. */
     static AtomicLongArray free(int processors, long now) {
         AtomicLongArray free = new AtomicLongArray(processors);
@@ -58,16 +92,37 @@ public final class Turns {
 
     /** Goes on; after 2 ms it waits for its next turn first. To be called often. */
     public void next() {
-        if (nanos.getAsLong() - began[0] > TURN_NANOS) {
+        if (nanos.getAsLong() - taker.beganNanos > TURN_NANOS) {
             end();
         }
     }
 
     /** Waits for the next turn. */
     public void end() {
+        taker.beganNanos = inPlace(this::awaitTurn);
+    }
+
+    private <T> T inPlace(Supplier<T> work) {
+        // A lane holds no carrier, and must not wait for the computations of clients.
+        if (taker.hasPlace || !Thread.currentThread().isVirtual()) {
+            return work.get();
+        }
+        Semaphore places = IN_LINE.of(taker.account);
+        places.acquireUninterruptibly();
+        taker.hasPlace = true;
+        try {
+            return work.get();
+        } finally {
+            taker.hasPlace = false;
+            places.release();
+        }
+    }
+
+    /** Returns when the turn has begun. */
+    private long awaitTurn() {
         long now = nanos.getAsLong();
         waiting.accept(Math.max(1, reserve(now) - now));
-        began[0] = nanos.getAsLong();
+        return nanos.getAsLong();
     }
 
     /** Takes the earliest turn, and returns when it begins. */

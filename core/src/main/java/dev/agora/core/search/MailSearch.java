@@ -11,6 +11,7 @@ import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.ChangeListener;
 import dev.agora.core.store.MailReads;
@@ -61,6 +62,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private static final Duration REST = Duration.ofSeconds(1);
     private static final Duration REST_AFTER_FAILURES = Duration.ofMinutes(1);
     private static final Duration BETWEEN_SAVES = Duration.ofMinutes(1);
+    /** A portion ends early after this time, because all accounts share the lane and a sender decides how long a message takes. */
+    private static final Duration LONGEST_PORTION = Duration.ofMillis(100);
+
     /** How much longer than a portion took it rests in busy times: the index takes a tenth of one processor then. */
     private static final int BUSY_REST = 9;
     /** With more idle processors than these, the index need not rest. */
@@ -181,7 +185,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Asks the index as it is; empty when there is none, or it was closed after a failure of the disk. */
     private <T> Optional<T> askNow(Function<WordIndex, T> question) {
         try {
-            return Optional.ofNullable(index).map(question);
+            return Turns.whole(() -> Optional.ofNullable(index).map(question));
         } catch (AlreadyClosedException closed) {
             return Optional.empty();
         }
@@ -212,6 +216,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
 
     /** Reads on in an account; returns what it has read. A portion of large messages may fetch gigabytes, so {@code mustPause} is asked before each. */
     private Portion readPortion(WordIndex open, AccountId account, BooleanSupplier mustPause) throws IOException {
+        long begun = ticker.nanos();
         Position from = open.position(account);
         Position known = complete.getOrDefault(account, Position.NONE);
         Portion portion = store.read(reads -> Portion.of(
@@ -236,6 +241,10 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 open.put(account, email.id(), email.content().received(), Optional.empty());
                 log.warn("message {} of account {} is not searched until its bytes are here", email.id(), account);
             }
+            if (isOverdue(begun) && !email.equals(portion.added().getLast())) {
+                portion = portion.endingWith(email);
+                break;
+            }
         }
         if (portion.upTo().isAfter(from)) {
             open.reached(account, portion.upTo());
@@ -244,6 +253,10 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             complete.put(account, portion.upTo());
         }
         return portion;
+    }
+
+    private boolean isOverdue(long begunNanos) {
+        return ticker.nanos() - begunNanos > LONGEST_PORTION.toNanos();
     }
 
     /** Reads some of the mail that is not in, so that the first search need not wait, and goes on: at once while little mail comes in, else later. */
@@ -295,7 +308,8 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             unread.look(open);
         }
         int read = 0;
-        while (read < Portion.SIZE) {
+        long begun = ticker.nanos();
+        while (read < Portion.SIZE && !isOverdue(begun)) {
             AccountId account = next();
             if (account == null) {
                 if (open != null && open.isOpen()) {
@@ -307,7 +321,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             if (hasMail) {
                 Portion portion = readPortion(open(), account, isShortOfSpace);
                 if (!portion.isLast()) {
-                    waiting.addFirst(account);
+                    changed.add(account); // Its turn comes again after those of all others.
                     return true;
                 }
                 read += portion.added().size();

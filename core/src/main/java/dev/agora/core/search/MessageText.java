@@ -19,6 +19,10 @@ import java.util.Set;
 public record MessageText(String from, String to, String cc, String bcc, String subject, String body, String headers) {
     private static final int MOST_CHARACTERS = 1_000_000;
     private static final int MOST_OCTETS = 4 * MOST_CHARACTERS;
+
+    /** No further text is read after so many octets. HTML may be long and show nothing. */
+    private static final int MOST_READ_OCTETS = 5_000_000;
+
     private static final Set<String> ENCODINGS = Set.of("BASE64", "QUOTED-PRINTABLE");
 
     /** Reads a message. */
@@ -53,7 +57,7 @@ public record MessageText(String from, String to, String cc, String bcc, String 
     /** The text of a message's parts, with a line between them, the names of its files, and the header fields of messages in it. */
     public static String body(MimePart message) {
         StringBuilder body = new StringBuilder();
-        texts(message, body, true);
+        texts(message, body, new int[] {MOST_READ_OCTETS}, true);
         return body.toString();
     }
 
@@ -89,12 +93,12 @@ public record MessageText(String from, String to, String cc, String bcc, String 
     }
 
     /** A message within a message may be encoded (RFC 6532 §3.7). Only the outermost is decoded, which bounds the work. */
-    private static void texts(MimePart part, StringBuilder text, boolean mayDecode) {
+    private static void texts(MimePart part, StringBuilder text, int[] octetsLeft, boolean mayDecode) {
         if (text.length() >= MOST_CHARACTERS) {
             return;
         }
         List<MimePart> children = part.children();
-        children.forEach(child -> texts(child, text, mayDecode));
+        children.forEach(child -> texts(child, text, octetsLeft, mayDecode));
         part.embedded().ifPresent(written -> {
             boolean decodes =
                     mayDecode && ENCODINGS.contains(part.structure().labels().encoding());
@@ -102,7 +106,7 @@ public record MessageText(String from, String to, String cc, String bcc, String 
                     ? MimePart.of(MessageBytes.of(part.readable(MOST_OCTETS).toByteArray()))
                     : written;
             append(headers(inner), text);
-            texts(inner, text, mayDecode && !decodes);
+            texts(inner, text, octetsLeft, mayDecode && !decodes);
         });
         String name = part.structure().fileName();
         if (!name.isEmpty() && text.length() < MOST_CHARACTERS) {
@@ -112,8 +116,10 @@ public record MessageText(String from, String to, String cc, String bcc, String 
         // their own.
         boolean isText = part.type().isType("TEXT")
                 || (part.type().isType("MESSAGE") && part.embedded().isEmpty());
-        if (children.isEmpty() && isText && text.length() < MOST_CHARACTERS) {
-            append(text(part), text);
+        if (children.isEmpty() && isText && octetsLeft[0] > 0 && text.length() < MOST_CHARACTERS) {
+            int most = Math.min(octetsLeft[0], MOST_OCTETS);
+            octetsLeft[0] -= Math.min(part.body().size(), most);
+            append(text(part, most), text);
         }
     }
 
@@ -122,8 +128,8 @@ public record MessageText(String from, String to, String cc, String bcc, String 
                 .append('\n');
     }
 
-    private static String text(MimePart part) {
-        String text = PartText.of(part, MOST_OCTETS);
+    private static String text(MimePart part, int mostOctets) {
+        String text = PartText.of(part, mostOctets);
         return part.type().subtype().equalsIgnoreCase("HTML") ? VisibleText.of(text) : text;
     }
 }

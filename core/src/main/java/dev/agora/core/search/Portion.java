@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param upTo position up to which this is all that changed
  * @param isLast whether there is no more
  * @param gone messages that no mailbox holds any more; one with {@code \\Deleted} is in its mailbox, and IMAP finds it
- * @param added messages that the index may lack
+ * @param added messages that the index may lack, in the order of their changes
  */
 record Portion(Position upTo, boolean isLast, Set<EmailId> gone, List<StoredEmail> added) {
     /** Changes that are read at once, which takes some 20 ms. */
@@ -50,6 +50,11 @@ record Portion(Position upTo, boolean isLast, Set<EmailId> gone, List<StoredEmai
         held.stream().map(StoredEmail::id).forEach(gone::remove);
         List<StoredChange> seen = isAll ? changes : wanted;
         return new Portion(seen.isEmpty() ? from : seen.getLast().at(), isAll && changes.size() < most, gone, held);
+    }
+
+    /** The same up to one of the added messages. */
+    Portion endingWith(StoredEmail last) {
+        return new Portion(last.changes().last(), false, gone, added.subList(0, added.indexOf(last) + 1));
     }
 
     static EmailId id(StoredChange change) {

@@ -4,6 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.remote.RemoteStore;
 import dev.agora.core.wireformat.read.FindAnswer;
@@ -39,6 +40,7 @@ public final class RemoteSearch implements WordSearch {
 
     private static FindAnswer find(FindRequest request, WordSearch search, Store store) {
         AccountId account = new AccountId(request.getAccount());
+        Turns.takeFor("searches in " + account); // The asker may be a guest of the account.
         Duration timeout = Duration.ofMillis(request.getMillis());
         if (!store.awaitApplied(request.getLeast(), timeout)) {
             return FindAnswer.getDefaultInstance();

@@ -19,6 +19,7 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.runtime.Drain;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.Turns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -94,6 +95,7 @@ public final class AnsweringDelivery implements DeliveryService, AutoCloseable {
         List<AccountId> reached = away.stream()
                 .filter(index -> isNew(results.get(index)))
                 .map(index -> recipients.get(index).account())
+                .distinct()
                 .toList();
         if (!reached.isEmpty() && free.tryAcquire()) {
             Thread.ofVirtual().name("vacation").start(() -> answer(reached, sender, header.orElseThrow()));
@@ -146,7 +148,9 @@ public final class AnsweringDelivery implements DeliveryService, AutoCloseable {
             List<String> own = mail.read(account, AccountView::addresses).orElse(List.of());
             Vacation vacation = vacation(account);
             String name = AccountView.plain(sender) + " " + vacation.handle();
-            String from = VacationRules.addressed(own, header).orElse("");
+            Turns.takeFor(account);
+            String from =
+                    Turns.whole(() -> VacationRules.addressed(own, header)).orElse("");
             if (vacation.isOn(sources.clock().instant())
                     && !from.isEmpty()
                     && VacationRules.answers(sender, own, header)

@@ -63,6 +63,15 @@ final class LinearTextTest {
                 .isFalse();
     }
 
+    @Test
+    void ordersAHeapOfAccentsOnlyInParts() {
+        String heap = "\u0301".repeat(32) + "\u0316".repeat(32);
+        String padding = " ".repeat(2_000);
+
+        assertThat(LinearText.composed(heap + padding)).startsWith(heap);
+        assertThat(LinearText.composed(heap.substring(17, 47) + padding)).startsWith("\u0316");
+    }
+
     private String drawn(List<String> parts, int count) {
         StringBuilder text = new StringBuilder();
         random.ints(count, 0, parts.size()).forEach(index -> text.append(parts.get(index)));

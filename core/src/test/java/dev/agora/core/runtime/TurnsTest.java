@@ -1,11 +1,17 @@
 package dev.agora.core.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.model.AccountId;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Whether a client gets its turn while others have long tasks on all processors. */
@@ -53,5 +59,34 @@ class TurnsTest {
         }
 
         assertThat(waited[0]).isLessThan(now[0] / 100);
+    }
+
+    @Test
+    void theComputationsOfOneAccountLeaveAProcessorToAnother() throws Exception {
+        int places = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
+        AtomicInteger begun = new AtomicInteger();
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        List<Thread> hogs = Stream.generate(() -> compute(9001, () -> begun.incrementAndGet() > 0 && end.join()))
+                .limit(places + 3)
+                .toList();
+        try {
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> begun.get() >= places
+                            && hogs.stream().allMatch(hog -> hog.getState() == Thread.State.WAITING));
+
+            assertThat(begun).hasValue(places);
+            assertThat(compute(9002, () -> Turns.whole(() -> true)).join(Duration.ofSeconds(30)))
+                    .isTrue();
+        } finally {
+            end.complete(true);
+        }
+        await().atMost(Duration.ofSeconds(30)).until(() -> begun.get() == hogs.size());
+    }
+
+    private static Thread compute(long account, Supplier<Boolean> computation) {
+        return Thread.ofVirtual().start(() -> {
+            Turns.takeFor(new AccountId(account));
+            Turns.whole(computation);
+        });
     }
 }

@@ -3,9 +3,12 @@ package dev.agora.core.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mime.MessageBytes;
+import dev.agora.core.mime.MimePart;
+import dev.agora.core.mime.Preview;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -133,6 +136,19 @@ final class MessageTextTest {
 
         assertThat(body("Content-Type: text/plain; format=flowed; delsp=yes\r\n\r\n", text))
                 .contains("請求書 and more");
+    }
+
+    @Test
+    void stopsReadingHtmlThatShowsNothing() {
+        String head = "Content-Type: multipart/mixed; boundary=b\r\n\r\n";
+        String empty = "--b\r\nContent-Type: text/html\r\n\r\n<!--" + "x".repeat(1_500_000) + "-->\r\n";
+        IntFunction<MimePart> behind = count -> MimePart.of(
+                MessageBytes.of((head + empty.repeat(count) + "--b\r\n\r\nword").getBytes(StandardCharsets.US_ASCII)));
+
+        assertThat(MessageText.body(behind.apply(3))).contains("word");
+        assertThat(Preview.of(behind.apply(3))).isEqualTo("word");
+        assertThat(MessageText.body(behind.apply(4))).isBlank();
+        assertThat(Preview.of(behind.apply(4))).isEmpty();
     }
 
     @ParameterizedTest

@@ -318,11 +318,12 @@ public final class QueryRun {
         if (!(read instanceof MessageRead.Found(var beginning, var _))) {
             return false;
         }
-        return HeaderBlock.of(beginning).fields().stream()
+        turns.next();
+        return Turns.whole(() -> HeaderBlock.of(beginning).fields().stream()
                 .filter(field -> field.name().equalsIgnoreCase(wanted.name()))
                 .map(HeaderField::value)
                 .map(DecodedText::ofHeader)
-                .anyMatch(wanted::fits);
+                .anyMatch(wanted::fits));
     }
 
     /** Takes one message; returns whether to go on. */

@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap;
 import dev.agora.core.config.ImapConfig;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.security.AddressRange;
 import dev.agora.core.wire.imap.decode.Frame;
@@ -40,6 +41,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     private final Shared shared;
     private Semaphore places = new Semaphore(1);
     private @Nullable Semaphore taken;
+    private @Nullable AccountId user;
     private @Nullable String idleTag;
     private Runnable keepalive = () -> {};
     private Runnable loginDeadline = () -> {};
@@ -155,6 +157,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
             places.acquireUninterruptibly();
             taken = places;
         }
+        Turns.takeFor(user == null ? "strangers" : user);
         try {
             work.run();
         } finally {
@@ -218,11 +221,12 @@ final class ImapConnection implements ConnectionHandler, Transport {
         loginDeadline.run();
         loginDeadline = () -> {}; // Lets go of the timer.
         connection.loggedIn(account);
+        user = account;
         places = shared.places().of(account);
         framer.limits(
                 FrameLimits.afterLogin(settings.maxMessageBytes()),
                 shared.users().of(account));
-        framer.spoolMessages(services.mail()::spool);
+        framer.spoolMessages(services.mail()::spool, Room.SPOOLS.of(account));
         connection.idleTimeout(IDLE);
     }
 

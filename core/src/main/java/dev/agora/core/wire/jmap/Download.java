@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.jmap.call.RequestError;
+import dev.agora.core.wire.jmap.email.BlobAccess;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -23,17 +24,23 @@ final class Download {
 
     private Download() {}
 
-    /** Answers with a blob, which never changes, under a name that the client chose. */
-    static void send(HttpExchange exchange, Slice blob, String name) throws RequestError {
+    /** Answers with a blob under a name that the client chose. A blob never changes, unless it is damaged and gets repaired. */
+    static void send(HttpExchange exchange, BlobAccess.Opened opened, String name) throws RequestError {
+        Slice blob = opened.bytes();
         Map<String, String> fields = new HashMap<>(Replies.fields(Map.of(
-                "Content-Type", type(exchange),
+                "Content-Type",
+                type(exchange),
                 "Content-Disposition",
-                        "attachment; filename"
-                                + (PLAIN.matcher(name).matches() ? "=\"" + name + "\"" : "*=UTF-8''" + encoded(name)),
-                "Content-Security-Policy", "sandbox; default-src 'none'",
-                "Cross-Origin-Resource-Policy", "same-origin",
-                "Cache-Control", "private, immutable, max-age=31536000",
-                "Accept-Ranges", "bytes")));
+                "attachment; filename"
+                        + (PLAIN.matcher(name).matches() ? "=\"" + name + "\"" : "*=UTF-8''" + encoded(name)),
+                "Content-Security-Policy",
+                "sandbox; default-src 'none'",
+                "Cross-Origin-Resource-Policy",
+                "same-origin",
+                "Cache-Control",
+                opened.isDamaged() ? "no-store" : "private, immutable, max-age=31536000",
+                "Accept-Ranges",
+                "bytes")));
         Matcher range = RANGE.matcher(exchange.request().field("Range").orElse(""));
         boolean isRange =
                 range.matches() && !(range.group(1).isEmpty() && range.group(2).isEmpty());

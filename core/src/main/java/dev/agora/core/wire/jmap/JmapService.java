@@ -6,7 +6,6 @@ import dev.agora.core.crypto.WebPushKey;
 import dev.agora.core.mail.objects.AccountAccess;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.query.EmailQuery;
-import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.Ids;
@@ -17,6 +16,7 @@ import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Drain;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.Authenticator;
@@ -46,6 +46,9 @@ import java.util.function.Supplier;
 
 /** Routes JMAP's HTTP requests to their handlers. Safe for all threads. */
 public final class JmapService implements HttpService {
+    /** For a replica that is only busy. No other node answers a download or an upload in its place. */
+    private static final Duration BUSY_WAIT = Duration.ofSeconds(5);
+
     /** For a smarthost that scans a mail. Docker gives the whole stop ten seconds. */
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(5);
 
@@ -279,7 +282,8 @@ public final class JmapService implements HttpService {
             requireNewest();
             known = access(user, path); // It may have been shared by way of another node.
         } else if (!known.get().account().equals(user.account())) {
-            if (mail.catchUp(settings.readTimeout()) == Freshness.BEHIND) {
+            if (mail.catchUp(settings.readTimeout()) == Freshness.BEHIND
+                    && mail.catchUp(BUSY_WAIT) != Freshness.NEWEST) {
                 throw mayBeOld();
             }
             known = access(user, path); // The share may have ended.
@@ -313,6 +317,7 @@ public final class JmapService implements HttpService {
         if (!settings.servesOldReads() && mail.isolation().isPresent()) {
             requireNewest();
         }
+        Turns.takeFor(user.account());
         AccountId account = account(user, path, false);
         if (!downloads.begin(user.account())) {
             throw RequestError.http(429, "a user has at most " + JmapLimits.MOST_DOWNLOADS + " downloads at once");
@@ -326,17 +331,17 @@ public final class JmapService implements HttpService {
 
     private void sendBlob(HttpExchange exchange, AccountId account, String[] path) throws RequestError {
         String id = path.length > 4 ? path[4] : "";
-        Optional<Slice> blob;
+        Optional<BlobAccess.Opened> blob;
         try {
-            blob = blobs.open(account, id);
+            blob = blobs.read(account, id);
             if (blob.isEmpty()) {
                 requireNewest();
-                blob = blobs.open(account, id); // It may have come by way of another node.
+                blob = blobs.read(account, id); // It may have come by way of another node.
             }
         } catch (MethodError unavailable) {
             throw RequestError.http(503, String.valueOf(unavailable.getMessage()));
         }
-        Slice found = blob.orElseThrow(() -> RequestError.http(404, "the account has no blob " + id));
+        BlobAccess.Opened found = blob.orElseThrow(() -> RequestError.http(404, "the account has no blob " + id));
         Download.send(exchange, found, path.length > 5 ? path[5] : id);
     }
 }

@@ -4,6 +4,7 @@ import dev.agora.core.config.LmtpConfig;
 import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Room;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.wire.lmtp.LmtpAction.Close;
 import dev.agora.core.wire.lmtp.LmtpAction.Deliver;
@@ -120,6 +121,7 @@ final class LmtpConnection implements ConnectionHandler {
     }
 
     private Reply deliver(Deliver mail) {
+        Turns.takeFor("mail to " + mail.recipients().getFirst().account());
         mail.message().trace(receivedLines.line(session.clientName(), connection.peer()));
         return session.delivered(delivery.deliver(mail.sender(), mail.recipients(), mail.message()));
     }

@@ -1,11 +1,13 @@
 package dev.agora.core.wire.net;
 
+import dev.agora.core.runtime.Turns;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
@@ -59,9 +61,12 @@ final class Compression implements AutoCloseable {
         for (int from = bytes.position(); from < bytes.limit(); from += SLICE_BYTES) {
             // The packer ends first, because handing on may wait for the client.
             List<byte[]> pieces = new ArrayList<>();
-            try (Deflater once = newPacker()) {
-                pack(once, bytes.slice(from, Math.min(SLICE_BYTES, bytes.limit() - from)), pieces::add);
-            }
+            ByteBuffer slice = bytes.slice(from, Math.min(SLICE_BYTES, bytes.limit() - from));
+            Turns.runWhole(() -> {
+                try (Deflater once = newPacker()) {
+                    pack(once, slice, pieces::add);
+                }
+            });
             pieces.forEach(piece);
         }
     }
@@ -73,9 +78,11 @@ final class Compression implements AutoCloseable {
     private static void pack(Deflater packer, ByteBuffer bytes, Consumer<byte[]> piece) {
         packer.setInput(bytes);
         byte[] buffer = new byte[PIECE_BYTES];
+        Supplier<Integer> next = () -> packer.deflate(buffer, 0, buffer.length, Deflater.SYNC_FLUSH);
+        boolean isLarge = bytes.remaining() > PIECE_BYTES;
         int count;
         do {
-            count = packer.deflate(buffer, 0, buffer.length, Deflater.SYNC_FLUSH);
+            count = isLarge ? Turns.whole(next) : next.get();
             piece.accept(Arrays.copyOf(buffer, count));
         } while (count == buffer.length);
     }

@@ -7,6 +7,7 @@ import dev.agora.core.model.Sha256;
 import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.command.Body;
 import java.io.IOException;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,20 @@ final class DamagedFileTest extends OnJmapNode {
     void showsWhatIsLeft() throws IOException {
         assertThat(node.call("Blob/get", "{'ids':['" + blob + "'],'length':10}").toString())
                 .contains("Subject: b");
+    }
+
+    @Test
+    void letsNoBrowserKeepWhatIsLeft() throws IOException {
+        var download = node.request("/jmap/download/a1/" + blob + "/x");
+
+        assertThat(node.send(download, BodyHandlers.discarding()).headers().firstValue("Cache-Control"))
+                .contains("no-store");
+        Files.writeString(file, TEXT);
+        assertThat(node.send(download, BodyHandlers.discarding())
+                        .headers()
+                        .firstValue("Cache-Control")
+                        .orElseThrow())
+                .contains("immutable");
     }
 
     @ParameterizedTest

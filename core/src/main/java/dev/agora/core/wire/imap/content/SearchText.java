@@ -2,9 +2,11 @@ package dev.agora.core.wire.imap.content;
 
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.DecodedText;
+import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.SentDate;
 import dev.agora.core.model.LinearText;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.search.MessageText;
 import java.time.LocalDate;
 import java.util.List;
@@ -48,7 +50,8 @@ final class SearchText {
     }
 
     private boolean isWritten(String field, String wanted) {
-        return content.headerBlock().values(field, MOST_FIELDS).stream().anyMatch(value -> holds(value, wanted));
+        HeaderBlock header = content.headerBlock();
+        return Turns.whole(() -> header.values(field, MOST_FIELDS).stream().anyMatch(value -> holds(value, wanted)));
     }
 
     private static boolean holds(String value, String wanted) {
@@ -94,7 +97,7 @@ final class SearchText {
     }
 
     private static boolean headersContain(MimePart message, Wanted text) {
-        return LinearText.contains(line(MessageText.headers(message)), text.inHeader);
+        return Turns.whole(() -> LinearText.contains(line(MessageText.headers(message)), text.inHeader));
     }
 
     /** The day in the Date field, in the zone it was written in (RFC 9051 §6.4.4). */
@@ -109,7 +112,8 @@ final class SearchText {
 
     private String body() {
         if (body == null) {
-            body = flowing(MessageText.body(content.root()));
+            MimePart message = content.root();
+            body = Turns.whole(() -> flowing(MessageText.body(message)));
         }
         return body;
     }

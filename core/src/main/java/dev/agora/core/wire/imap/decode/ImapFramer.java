@@ -34,6 +34,7 @@ public final class ImapFramer {
 
     private FrameLimits limits;
     private Allowance allowance;
+    private Allowance disk = Allowance.UNBOUNDED;
     private final List<Octets> lines = new ArrayList<>(1);
     private final List<Octets> literals = new ArrayList<>();
     private byte[] room = NOTHING;
@@ -63,9 +64,10 @@ public final class ImapFramer {
         allowance = room;
     }
 
-    /** Puts messages that are to be appended into spools from now on; whoever gets the command releases them. */
-    public void spoolMessages(Supplier<Spool> source) {
+    /** Puts messages that are to be appended into spools from now on, within {@code roomOnDisk}; whoever gets the command releases them. */
+    public void spoolMessages(Supplier<Spool> source, Allowance roomOnDisk) {
         spools = source;
+        disk = roomOnDisk;
     }
 
     /** Forgets what has come of an incomplete command: after STARTTLS, at the end. */
@@ -77,6 +79,7 @@ public final class ImapFramer {
         literals.forEach(Octets::release);
         clear();
         allowance.giveBack();
+        disk.giveBack();
     }
 
     private void clear() {
@@ -108,6 +111,7 @@ public final class ImapFramer {
         }
         if (isIdle()) {
             allowance.giveBack();
+            disk.giveBack();
         }
         while (true) {
             if (!hasRoom) {
@@ -140,6 +144,7 @@ public final class ImapFramer {
         if (open != null) {
             // The spool's buffer grows by doubling, and the rest goes to a file.
             count(2 * Math.clamp(Spool.MOST_IN_MEMORY / 2 - used, 0, count));
+            hasRoom &= messageTotal <= Spool.MOST_IN_MEMORY || disk.take(count);
             open.write(input, count);
         } else {
             ensureRoom(count, literalOctets);

@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.encode;
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.FieldValue;
+import dev.agora.core.runtime.Turns;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -19,6 +20,7 @@ import org.apache.james.mime4j.codec.EncoderUtil;
 final class Downgrade {
     private static final Optional<String> NO_MAILBOX = Optional.of("invalid");
     private static final Optional<String> NO_HOST = Optional.of("internationalized-address.invalid");
+
     private static final Pattern ESCAPED = Pattern.compile("[^A-Za-z0-9._-]");
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
@@ -60,13 +62,23 @@ final class Downgrade {
 
     /** The parameters of a field. §2.2 would drop a value that does not fit; the form of RFC 2231 §4 lets a file keep its name. */
     Map<String, String> parameters(FieldValue field) {
+        for (Map.Entry<String, String> parameter : field.parameters().entrySet()) {
+            if (parameter.getKey().contains("*") || !fits(parameter.getKey()) || !fits(parameter.getValue())) {
+                return Turns.whole(() -> fitted(field));
+            }
+        }
+        return field.parameters();
+    }
+
+    private Map<String, String> fitted(FieldValue field) {
         Map<String, String> parameters = new LinkedHashMap<>();
-        field.joined().forEach((name, value) -> {
+        FieldValue joined = new FieldValue(field.value(), field.joined());
+        joined.parameters().forEach((name, value) -> {
             if (fits(name) && fits(value)) {
                 parameters.put(name, value);
             } else if (fits(name)) {
                 String plain = name.endsWith("*") ? name.substring(0, name.length() - 1) : name;
-                parameters.put(plain + "*", extended(DecodedText.ofParameter(field, plain)));
+                parameters.put(plain + "*", extended(DecodedText.ofJoinedParameter(joined, plain)));
             }
         });
         return parameters;

@@ -6,6 +6,7 @@ import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.GetMethod;
@@ -80,16 +81,16 @@ record BlobGet(BlobAccess blobs) {
         if (isCut || offset > whole.size()) {
             json.put("isTruncated", true);
         }
+        for (String property : properties) {
+            if (property.startsWith(DIGEST)) {
+                json.put(property, Turns.whole(() -> digest(DIGESTS.get(property.substring(DIGEST.length())), range)));
+            }
+        }
         if (properties.stream().anyMatch(property -> property.startsWith(DATA))) {
             long working = WORKING_FACTOR * Math.min(range.size(), MOST_OCTETS);
             context.hold(working);
             data(json, range, properties);
             context.release(working);
-        }
-        for (String property : properties) {
-            if (property.startsWith(DIGEST)) {
-                json.put(property, digest(DIGESTS.get(property.substring(DIGEST.length())), range));
-            }
         }
         return json;
     }

@@ -60,6 +60,7 @@ public final class CallContext {
         this.user = user;
         this.room = room;
         this.workspace = new Workspace(room);
+        Turns.takeFor(user.account());
     }
 
     /** An account by its id for clients; empty when the user may not use it. */

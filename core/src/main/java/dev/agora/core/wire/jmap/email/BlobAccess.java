@@ -14,6 +14,7 @@ import dev.agora.core.mime.PartStructure;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.MethodError;
 import java.io.IOException;
 import java.util.List;
@@ -36,7 +37,10 @@ public final class BlobAccess {
             Caffeine.newBuilder().maximumSize(MOST_PARSED).softValues().build();
 
     /** Names a message whose structure is not stored: an upload, a message of very many parts, or an enclosed one. */
-    private record Parsed(AccountId account, BlobName name) {}
+    private record Parsed(AccountId account, BlobName name, boolean isDamaged) {}
+
+    /** The bytes of a blob, see {@link MessageRead.Found}. */
+    public record Opened(Slice bytes, boolean isDamaged) {}
 
     /** Over the mail of all accounts. */
     public BlobAccess(MailObjects mail) {
@@ -55,20 +59,24 @@ public final class BlobAccess {
 
     /** The bytes of a blob; empty when there is none for the account. @throws MethodError when no node gives them now */
     public Optional<Slice> open(AccountId account, String id) {
-        return open(account, id, read -> read);
+        return read(account, id).map(Opened::bytes);
     }
 
-    private Optional<Slice> open(AccountId account, String id, UnaryOperator<MessageRead> check) {
+    /** As {@link #open}, and says whether the bytes are damaged. */
+    public Optional<Opened> read(AccountId account, String id) {
+        return read(account, id, read -> read);
+    }
+
+    private Optional<Opened> read(AccountId account, String id, UnaryOperator<MessageRead> check) {
         return BlobName.of(id)
                 .flatMap(name -> mail.read(account, view -> find(view, name))
                         .flatMap(Function.identity())
-                        .flatMap(found -> bytes(check.apply(found.read.get()))
-                                .flatMap(bytes -> part(account, name, bytes, found.stored))));
+                        .flatMap(found -> part(account, name, check.apply(found.read.get()), found.stored)));
     }
 
     /** As {@link #open}, for bytes that will be stored again: see {@link MessageRead#intact}. */
     public Optional<Slice> openIntact(AccountId account, String id) {
-        return open(account, id, MessageRead::intact);
+        return read(account, id, MessageRead::intact).map(Opened::bytes);
     }
 
     /** Visits the messages that a blob is, or is a part of. Copies can make them as many as the account has. */
@@ -120,14 +128,19 @@ public final class BlobAccess {
         };
     }
 
-    private Optional<Slice> part(AccountId account, BlobName name, MessageBytes bytes, Optional<PartStructure> stored) {
+    private Optional<Opened> part(AccountId account, BlobName name, MessageRead read, Optional<PartStructure> stored) {
+        MessageBytes bytes = bytes(read).orElse(null);
+        if (bytes == null) {
+            return Optional.empty();
+        }
+        boolean isDamaged = read instanceof MessageRead.Found file && file.isDamaged();
         List<Integer> numbers = name.parts();
         Slice found = Slice.of(bytes);
         for (int depth = 0; depth < numbers.size(); depth++) {
             MessageBytes message = depth == 0 ? bytes : enclosed(found);
             PartStructure whole = depth == 0 && stored.isPresent()
                     ? stored.get()
-                    : parsed.get(new Parsed(account, name.first(depth)), _ -> parser.apply(message));
+                    : parse(new Parsed(account, name.first(depth), isDamaged), message);
             MessageParts.Part part = new MessageParts(whole).part(numbers.get(depth));
             if (part == null || part.isMultipart()) {
                 return Optional.empty();
@@ -135,7 +148,12 @@ public final class BlobAccess {
             MimePart own = new MimePart(message, part.structure());
             found = own.decoded().orElseGet(own::body);
         }
-        return Optional.of(found);
+        return Optional.of(new Opened(found, isDamaged));
+    }
+
+    /** Waits for its turn first, because the cache's locks are those of all accounts. */
+    private PartStructure parse(Parsed name, MessageBytes message) {
+        return Turns.whole(() -> parsed.get(name, _ -> parser.apply(message)));
     }
 
     /** A part as a message of its own. A large one goes by way of a file, since a slow client may hold it for long. */

@@ -69,9 +69,7 @@ final class EmailContent {
     Envelope envelope() {
         Envelope known = envelope;
         if (known == null) {
-            known = stored != null && stored.isWhole()
-                    ? stored.envelope()
-                    : message().envelope();
+            known = stored != null && stored.isWhole() ? stored.envelope() : Envelope.of(HeaderBlock.of(bytes()));
             envelope = known;
         }
         return known;

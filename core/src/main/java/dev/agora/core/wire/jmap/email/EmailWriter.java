@@ -12,8 +12,10 @@ import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.FieldValue;
 import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MessageIds;
+import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.PartStructure;
 import dev.agora.core.model.LinearText;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.header.HeaderForm;
@@ -235,7 +237,8 @@ final class EmailWriter {
             if (part.structure().type().isType("TEXT")) {
                 long decoding = BodyValue.workingOctets(part.structure(), which.most());
                 context.hold(decoding);
-                ObjectNode value = BodyValue.of(content.read(part), which.most());
+                MimePart text = content.read(part);
+                ObjectNode value = Turns.whole(() -> BodyValue.of(text, which.most()));
                 context.release(decoding);
                 hold(value);
                 values.set(Integer.toString(part.number()), value);

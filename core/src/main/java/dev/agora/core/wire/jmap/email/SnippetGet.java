@@ -8,6 +8,7 @@ import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.MessageText;
 import dev.agora.core.search.Snippet;
@@ -81,7 +82,9 @@ final class SnippetGet {
         if (wanted.isEmpty()) {
             return Optional.empty();
         }
-        String body = message.get().map(MessageText::body).orElse("");
+        String body = message.get()
+                .map(root -> Turns.whole(() -> MessageText.body(root)))
+                .orElse("");
         workspace.take(OCTETS_OF_TEXT * body.length());
         Optional<String> snippet = Snippet.around(body, wanted);
         workspace.release(OCTETS_OF_TEXT * body.length());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.Spool;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,7 +28,7 @@ class SpooledLiteralTest {
 
     @BeforeEach
     void spool() {
-        framer.spoolMessages(() -> new Spool(() -> directory.resolve("spool-" + ++spools)));
+        framer.spoolMessages(() -> new Spool(() -> directory.resolve("spool-" + ++spools)), Allowance.UNBOUNDED);
     }
 
     @Test
@@ -46,7 +47,7 @@ class SpooledLiteralTest {
     @Test
     void holdsAMegabyteOfSmallMessagesInMemoryAndNoMore() throws IOException {
         ImapFramer wide = new ImapFramer(FrameLimits.afterLogin(10_000_000), Allowance.UNBOUNDED);
-        wide.spoolMessages(() -> new Spool(() -> directory.resolve("spool-" + ++spools)));
+        wide.spoolMessages(() -> new Spool(() -> directory.resolve("spool-" + ++spools)), Allowance.UNBOUNDED);
         String message = " {50000+}\r\n" + "x".repeat(50_000);
 
         Frame frame =
@@ -86,6 +87,21 @@ class SpooledLiteralTest {
         framer.reset();
 
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void boundsTheFilesOfUnfinishedMessages() {
+        Room disk = Room.ofUsers(3L * OCTETS);
+        framer.spoolMessages(() -> new Spool(() -> directory.resolve("spool-" + ++spools)), disk.of("ann"));
+        String beginning = "a APPEND INBOX {" + OCTETS + "+}\r\n" + "x".repeat(OCTETS - 1);
+        command(beginning + "x\r\n").release();
+        command(beginning + "x\r\n").release();
+        Allowance otherSession = disk.of("ann");
+        var _ = otherSession.take(OCTETS);
+
+        assertThat(framer.next(bytes(beginning))).containsInstanceOf(Frame.Fatal.class);
+        assertThat(directory).isEmptyDirectory();
+        assertThat(disk.taken()).isEqualTo(OCTETS);
     }
 
     private RawCommand command(String text) {
