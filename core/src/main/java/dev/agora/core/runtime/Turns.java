@@ -21,6 +21,9 @@ public final class Turns {
     /** An account stands in line once for each processor, however many threads it has. */
     private static final Places IN_LINE = new Places(PROCESSORS.length());
 
+    /** Apart from {@link #IN_LINE}: a thread in its turn must not wait for one that sleeps until the next. */
+    private static final Places COMPUTING = new Places(PROCESSORS.length());
+
     private static final ThreadLocal<Taker> TAKERS = ThreadLocal.withInitial(Taker::new);
 
     private final AtomicLongArray free;
@@ -34,7 +37,21 @@ public final class Turns {
         Object account = Turns.class;
 
         long beganNanos;
-        boolean hasPlace;
+        boolean isComputing;
+
+        <T> T within(Places places, Supplier<T> work) {
+            // A lane holds no carrier, and must not wait for the work of clients.
+            if (!Thread.currentThread().isVirtual()) {
+                return work.get();
+            }
+            Semaphore own = places.of(account);
+            own.acquireUninterruptibly();
+            try {
+                return work.get();
+            } finally {
+                own.release();
+            }
+        }
     }
 
     /** Begins a turn. */
@@ -70,7 +87,16 @@ public final class Turns {
      * It must not wait for a client or for another node.
      */
     public static <T> T whole(Supplier<T> computation) {
-        return inner().inPlace(computation);
+        Taker taker = TAKERS.get();
+        if (taker.isComputing) {
+            return computation.get();
+        }
+        taker.isComputing = true;
+        try {
+            return taker.within(COMPUTING, computation);
+        } finally {
+            taker.isComputing = false;
+        }
     }
 
     /** As {@link #whole}, without a result. */
@@ -99,23 +125,7 @@ public final class Turns {
 
     /** Waits for the next turn. */
     public void end() {
-        taker.beganNanos = inPlace(this::awaitTurn);
-    }
-
-    private <T> T inPlace(Supplier<T> work) {
-        // A lane holds no carrier, and must not wait for the computations of clients.
-        if (taker.hasPlace || !Thread.currentThread().isVirtual()) {
-            return work.get();
-        }
-        Semaphore places = IN_LINE.of(taker.account);
-        places.acquireUninterruptibly();
-        taker.hasPlace = true;
-        try {
-            return work.get();
-        } finally {
-            taker.hasPlace = false;
-            places.release();
-        }
+        taker.beganNanos = taker.within(IN_LINE, this::awaitTurn);
     }
 
     /** Returns when the turn has begun. */

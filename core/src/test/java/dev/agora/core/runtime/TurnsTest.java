@@ -83,6 +83,25 @@ class TurnsTest {
         await().atMost(Duration.ofSeconds(30)).until(() -> begun.get() == hogs.size());
     }
 
+    @Test
+    void computesWhileOtherThreadsOfTheAccountWaitForTheirTurns() throws Exception {
+        CompletableFuture<Void> turn = new CompletableFuture<>();
+        List<Thread> waiting = Stream.generate(() -> Thread.ofVirtual().start(() -> {
+                    Turns.takeFor(new AccountId(9003));
+                    new Turns(Turns.free(1, 0), () -> 0, _ -> turn.join()).end();
+                }))
+                .limit(Runtime.getRuntime().availableProcessors())
+                .toList();
+        try {
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> waiting.stream().allMatch(each -> each.getState() == Thread.State.WAITING));
+
+            assertThat(compute(9003, () -> true).join(Duration.ofSeconds(30))).isTrue();
+        } finally {
+            turn.complete(null);
+        }
+    }
+
     private static Thread compute(long account, Supplier<Boolean> computation) {
         return Thread.ofVirtual().start(() -> {
             Turns.takeFor(new AccountId(account));
