@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Log entries keep their bytes over versions, and damaged ones are refused in one way. */
@@ -44,7 +45,8 @@ class CommandCodecTest {
 
         assertThat(sampled)
                 .containsExactlyInAnyOrderElementsOf(
-                        Arrays.stream(Command.class.getPermittedSubclasses()).toList());
+                        Arrays.stream(kindsOf(Command.class).toArray(Class<?>[]::new))
+                                .toList());
     }
 
     @Test
@@ -87,5 +89,11 @@ class CommandCodecTest {
 
     private static byte[] encode(Command command) {
         return CommandCodec.encode(new Entry(Instant.EPOCH, List.of(SampleCommands.operation(command))));
+    }
+
+    private static Stream<Class<?>> kindsOf(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(CommandCodecTest::kindsOf)
+                : Stream.of(type);
     }
 }
