@@ -19,7 +19,7 @@ public final class HeaderBlock {
     /** A field of three octets takes some hundred in memory. */
     static final int MOST_FIELDS = 10_000;
 
-    /** A header of this size is gone through in well under a millisecond. */
+    /** Up to this size, choosing fields does not wait for the account's other computations. */
     private static final int QUICK_OCTETS = 16 * 1024;
 
     private final MessageBytes bytes;

@@ -2,11 +2,11 @@ package dev.agora.distribution.attacks;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.runtime.Deadline;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.ProcessCluster;
 import dev.agora.distribution.Site;
-import dev.agora.distribution.Tool;
 import dev.agora.distribution.faults.FaultTable;
 import java.io.File;
 import java.io.IOException;
@@ -65,7 +65,7 @@ public final class AttackRun {
                 FaultTable.record(Path.of(arguments[1]), HEAD, outcome.row());
             }
             if (outcome.harms.isEmpty()) {
-                Tool.run("rm", "-r", folder.toString());
+                DurableFiles.deleteTree(folder);
             } else {
                 System.out.println("attacks: data and logs are in " + folder);
                 areRepelled = false;

@@ -44,6 +44,17 @@ public record CommittedChange(
             return NOTHING;
         }
         return switch (command) {
+            case Command.CreateMailbox create -> moved(create.account(), applied);
+            case Command.RaiseUidValidity raise -> moved(raise.account(), applied);
+            case Command.Subscribe subscribe -> moved(subscribe.account(), applied);
+            case Command.DeleteMailbox delete -> moved(delete.account(), applied);
+            case Command.RenameMailbox rename -> moved(rename.account(), applied);
+            case Command.SetMetadata set -> moved(set.account(), applied);
+            case Command.Append append -> moved(append.account(), applied);
+            case Command.ChangeMessages change -> moved(change.account(), applied);
+            case Command.ChangeEmails change -> moved(change.account(), applied);
+            case Command.ChangeMailbox change -> moved(change.account(), applied);
+            case Command.DropMailbox drop -> moved(drop.account(), applied);
             case Command.IfInState conditional -> of(conditional.command(), applied);
             case Command.IfAccountInState conditional -> of(conditional.command(), applied);
             case Command.AsHolder fenced -> of(fenced.command(), applied);
@@ -53,7 +64,7 @@ public record CommittedChange(
                         .changeType()
                         .map(type -> moved(set.account(), Set.of(type), applied))
                         .orElse(NOTHING);
-
+            case Command.Continue step -> moved(step.account(), applied);
             case Command.Deliver deliver -> delivered(deliver, applied);
             case Command.SetPassword _, Command.SetEnabled _, Command.DeleteAccount _ -> revoked(applied);
             case Command.ChangeCoordinator _ ->
@@ -72,7 +83,6 @@ public record CommittedChange(
                     Command.ReportTask _,
                     Command.RemoveTombstones _,
                     Command.FormatVersion _ -> NOTHING;
-            case Command.OfAccount other -> moved(other.account(), applied);
         };
     }
 

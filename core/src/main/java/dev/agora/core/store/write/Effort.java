@@ -16,7 +16,7 @@ final class Effort {
     /** One message is in 100 mailboxes at most, whose rows have 300 KB. */
     private static final int OF_ONE_MESSAGE = 10;
 
-    /** So many mailboxes of an append count as one message, by the same measure. */
+    /** So many mailboxes of an append count as one message. */
     private static final int MAILBOXES_AS_ONE = 4;
 
     private Effort() {}

@@ -27,6 +27,7 @@ final class Download {
     /** Answers with a blob under a name that the client chose. A blob never changes, unless it is damaged and gets repaired. */
     static void send(HttpExchange exchange, BlobAccess.Opened opened, String name) throws RequestError {
         Slice blob = opened.bytes();
+        String caching = opened.isDamaged() ? "no-store" : "private, immutable, max-age=31536000";
         Map<String, String> fields = new HashMap<>(Replies.fields(Map.of(
                 "Content-Type",
                 type(exchange),
@@ -38,7 +39,7 @@ final class Download {
                 "Cross-Origin-Resource-Policy",
                 "same-origin",
                 "Cache-Control",
-                opened.isDamaged() ? "no-store" : "private, immutable, max-age=31536000",
+                caching,
                 "Accept-Ranges",
                 "bytes")));
         Matcher range = RANGE.matcher(exchange.request().field("Range").orElse(""));

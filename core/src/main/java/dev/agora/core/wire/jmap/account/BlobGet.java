@@ -81,6 +81,7 @@ record BlobGet(BlobAccess blobs) {
         if (isCut || offset > whole.size()) {
             json.put("isTruncated", true);
         }
+        // Digests come first: they may wait, and the data would lie in memory uncounted meanwhile.
         for (String property : properties) {
             if (property.startsWith(DIGEST)) {
                 json.put(property, Turns.whole(() -> digest(DIGESTS.get(property.substring(DIGEST.length())), range)));
