@@ -390,6 +390,10 @@ public final class GossipEngine {
         PeerFact own = self.fact();
         if (!fact.start().boot().equals(own.start().boot())) {
             clash.told(fact, prober, nowNanos);
+            if (!isEstablished() && self.fact().start().epoch() > own.start().epoch()) {
+                // The start waits until a peer confirms the new epoch, and the next probe may be a heartbeat away.
+                prober.contact(from, List.of(self.fact()), nowNanos);
+            }
             return;
         }
         self.earn(Claim.KNOWN);

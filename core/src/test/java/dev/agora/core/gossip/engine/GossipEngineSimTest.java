@@ -251,6 +251,21 @@ class GossipEngineSimTest {
     }
 
     @Test
+    void confirmsARestartedNodeWithoutWaitingForAHeartbeat() {
+        for (int seed = 1; seed <= 20; seed++) {
+            SimNetwork network = cluster(3, seed);
+            network.secondsToConverge(20);
+            network.give(network.node(3), new GossipEvent.Stop());
+            network.run(2 + seed / 20.0);
+
+            SimNode again = network.start(3, 1);
+            network.run(0.15);
+
+            assertThat(again.engine.isEstablished()).as(network.seedHint()).isTrue();
+        }
+    }
+
+    @Test
     void answerToAStrangerIsNotLargerThanItsPing() {
         int ping = GossipCodec.encode(new Packet(new GossipMessage.Ping(-1), List.of())).length;
         int ack = GossipCodec.encode(new Packet(new GossipMessage.Ack(-1, -1, true, Claim.KNOWN), List.of())).length;
