@@ -1,5 +1,7 @@
 package dev.agora.core.mime;
 
+import java.nio.ByteBuffer;
+
 /**
  * Reads a slice through a small array. A large message is a mapped file, which checks each access, and that check costs several times what a reader does with
  * the octet. Confined to its reader.
@@ -9,6 +11,7 @@ final class Window {
 
     private final Slice slice;
     private final byte[] held;
+    private final ByteBuffer view;
 
     /** The array holds the octets from this index to before {@link #end}. */
     private int start;
@@ -18,6 +21,7 @@ final class Window {
     Window(Slice slice) {
         this.slice = slice;
         this.held = new byte[Math.min(OCTETS, slice.size())];
+        this.view = ByteBuffer.wrap(held);
     }
 
     int size() {
@@ -34,21 +38,12 @@ final class Window {
     int indexOf(byte wanted, int from) {
         for (int index = from; index < size(); index = end) {
             hold(index);
-            int found = start + indexOf(held, wanted, index - start, end - start);
+            int found = start + ByteScan.indexOf(view, wanted, index - start, end - start);
             if (found < end) {
                 return found;
             }
         }
         return size();
-    }
-
-    private static int indexOf(byte[] octets, byte wanted, int from, int to) {
-        for (int at = from; at < to; at++) {
-            if (octets[at] == wanted) {
-                return at;
-            }
-        }
-        return to;
     }
 
     /** How many octets from an index on, at most {@code most}, come before a line's end or {@code stop}; fewer where the array ends. */

@@ -34,7 +34,13 @@ public final class LinearText {
 
     /** With letters and their accents as one character, where Unicode has one (NFC). */
     public static String composed(String text) {
-        return normalized(text, Normalizer.Form.NFC);
+        // Most mail has no character from the first accent on, and all before that are composed (UAX #15 §9).
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) >= FIRST_MARK) {
+                return normalized(text, Normalizer.Form.NFC);
+            }
+        }
+        return text;
     }
 
     /** In a normal form of UAX #15. In a long text, a heap of more than {@value #MOST_MARKS} accents on one letter is ordered only in parts. */

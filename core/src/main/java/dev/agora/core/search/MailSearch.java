@@ -118,7 +118,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         this.folder = folder;
         this.store = store;
         this.source = source;
-        this.quarantine = new Quarantine(folder);
+        this.quarantine = new Quarantine(folder, store);
         this.unread = new UnreadMail(store, source, quarantine, lane, searched::remove);
         this.erasure = new IndexErasure(folder, store, lane, this::open, this::forget);
         var _ = lane.after(start, erasure::resume);

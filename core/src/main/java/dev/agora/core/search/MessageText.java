@@ -26,8 +26,7 @@ public record MessageText(String from, String to, String cc, String bcc, String 
     private static final Set<String> ENCODINGS = Set.of("BASE64", "QUOTED-PRINTABLE");
 
     /** Reads a message. */
-    static MessageText of(MessageBytes bytes) {
-        MimePart message = MimePart.of(bytes);
+    static MessageText of(MimePart message) {
         var envelope = message.envelope();
         var who = envelope.participants();
         return new MessageText(

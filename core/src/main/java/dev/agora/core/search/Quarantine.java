@@ -1,13 +1,18 @@
 package dev.agora.core.search;
 
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
+import dev.agora.core.mime.MimePart;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.store.Store;
 import dev.agora.core.store.row.StoredEmail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.lucene.util.ThreadInterruptedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,17 +32,18 @@ final class Quarantine {
     private static final int LEAST_OCTETS = 16 * 1024;
 
     private final Path folder;
+    private final Store store;
 
     /** Keeps its files in the folder of the index. */
-    Quarantine(Path folder) {
+    Quarantine(Path folder, Store store) {
         this.folder = folder;
+        this.store = store;
     }
 
     /** Puts a message in; without words if it cannot be read, or the node has ended twice while it was. */
     void put(WordIndex index, AccountId account, StoredEmail email, MessageBytes bytes) throws IOException {
-
         if (bytes.size() < LEAST_OCTETS) {
-            read(index, account, email, bytes);
+            read(index, account, email, () -> MimePart.of(bytes));
             return;
         }
         Path attempts = folder.resolve("attempts-" + email.content().blob());
@@ -50,18 +56,29 @@ final class Quarantine {
             index.put(account, email.id(), email.content().received(), Optional.of(NO_TEXT));
             return;
         }
+        Supplier<MimePart> message = asSummarized(account, email, bytes);
         try {
             Files.write(attempts, new byte[1], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-            read(index, account, email, bytes);
+            read(index, account, email, message);
         } finally {
             Files.deleteIfExists(attempts);
         }
     }
 
-    private static void read(WordIndex index, AccountId account, StoredEmail email, MessageBytes bytes)
+    /** Takes the parts from the message's summary where that has them, so that no attachment is read. */
+    private Supplier<MimePart> asSummarized(AccountId account, StoredEmail email, MessageBytes bytes) {
+        Optional<byte[]> summary = store.read(reads -> Optional.ofNullable(
+                reads.messages(account).summaries(List.of(email.id())).getFirst()));
+        return () -> summary.flatMap(
+                        row -> new EncodedSummary(row, email.content().header()).structure())
+                .map(parts -> new MimePart(bytes, parts))
+                .orElseGet(() -> MimePart.of(bytes));
+    }
+
+    private static void read(WordIndex index, AccountId account, StoredEmail email, Supplier<MimePart> message)
             throws IOException {
         try {
-            index.put(account, email.id(), email.content().received(), Optional.of(MessageText.of(bytes)));
+            index.put(account, email.id(), email.content().received(), Optional.of(MessageText.of(message.get())));
         } catch (RuntimeException | StackOverflowError bug) {
             if (!index.isOpen() || bug instanceof ThreadInterruptedException) {
                 throw bug;

@@ -28,7 +28,7 @@ final class TermStream {
         term.length = 0;
         isChanged = false;
         start = limit;
-        while (limit < text.length() && limit - start < LONGEST) {
+        while (passPlain()) {
             int character = text.codePointAt(limit);
             Sign sign = Sign.of(character);
             if (term.length > 0 && (sign.kind() == Sign.Kind.GAP || sign.kind() == Sign.Kind.ALONE)) {
@@ -45,6 +45,24 @@ final class TermStream {
             }
         }
         return term.length > 0;
+    }
+
+    /** Adds the small letters and digits of US-ASCII that come next, which stand for themselves. Returns whether the term may go on. */
+    private boolean passPlain() {
+        int end = Math.min(text.length(), start + LONGEST);
+        byte[] octets = term.bytes;
+        int length = term.length;
+        int at = limit;
+        for (; at < end; at++) {
+            char next = text.charAt(at);
+            if ((next < 'a' || next > 'z') && (next < '0' || next > '9')) {
+                break;
+            }
+            octets[length++] = (byte) next;
+        }
+        term.length = length;
+        limit = at;
+        return at < end;
     }
 
     private void append(Sign sign) {

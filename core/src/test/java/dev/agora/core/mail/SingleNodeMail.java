@@ -202,8 +202,13 @@ public final class SingleNodeMail implements AutoCloseable {
 
     /** Delivers a message with this body from bob@example.net, as an MTA does. */
     public void deliver(String address, String body) {
+        deliverWhole(address, "Received: from mta\r\n\r\n" + body);
+    }
+
+    /** The same for a message with a header of the caller's. */
+    public void deliverWhole(String address, String message) {
         var recipient = ((DeliveryService.Resolution.Found) delivery.resolve(address)).recipient();
-        try (Spool spool = spool(("Received: from mta\r\n\r\n" + body).getBytes(StandardCharsets.UTF_8))) {
+        try (Spool spool = spool(message.getBytes(StandardCharsets.UTF_8))) {
             assertThat(delivery.deliver("bob@example.net", List.of(recipient), spool))
                     .hasSize(1);
         }

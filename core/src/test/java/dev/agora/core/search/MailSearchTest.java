@@ -3,12 +3,16 @@ package dev.agora.core.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.mime.MessageBytes;
+import dev.agora.core.mime.Slice;
+import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -172,6 +176,32 @@ final class MailSearchTest extends OnSearchIndex {
             TextHits hits = blind.holding(account, new Words(Words.Field.BODY, "other"), Duration.ofSeconds(30));
 
             assertThat(hits.may().test(1) && hits.open().test(1)).isTrue();
+        }
+    }
+
+    /** The index is given other bytes for the attachment. A parser would take them for one more part. */
+    @Test
+    void readsTheTextsOfADeliveredMessageAndNotItsAttachment() {
+        String attachment = "QUFB".repeat(19).concat("\r\n").repeat(1_000);
+        String hidden = "--b\r\n\r\nhidden\r\n";
+        node.write(new Command.CreateAccount("bert@example.org", "hash"));
+        AccountId bert = new AccountId(account.value() + 1);
+        node.deliverWhole(
+                "bert@example.org",
+                "Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\nContent-Type: image/png\r\n\r\n" + attachment
+                        + "--b\r\n\r\nbehind\r\n--b--\r\n");
+        MessageSource altered = email -> node.bodies.readIntact(email).map(bytes -> {
+            String text = Slice.of(bytes).toString();
+            return MessageBytes.of(text.replace(attachment, hidden + attachment.substring(hidden.length()))
+                    .getBytes(StandardCharsets.US_ASCII));
+        });
+
+        try (MailSearch other = new MailSearch(folder.resolve("other"), node.store, altered)) {
+            assertThat(List.of("behind", "hidden"))
+                    .filteredOn(word -> other.find(bert, new Words(Words.Field.BODY, word), Duration.ofSeconds(30))
+                            .orElseThrow()
+                            .test(1))
+                    .containsExactly("behind");
         }
     }
 

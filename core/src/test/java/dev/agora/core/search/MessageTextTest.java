@@ -21,7 +21,7 @@ final class MessageTextTest {
         byte[] bytes = new byte[head.length() + body.length];
         System.arraycopy(head.getBytes(StandardCharsets.US_ASCII), 0, bytes, 0, head.length());
         System.arraycopy(body, 0, bytes, head.length(), body.length);
-        return MessageText.of(MessageBytes.of(bytes)).body();
+        return MessageText.of(MimePart.of(MessageBytes.of(bytes))).body();
     }
 
     private static String html(String html) {
@@ -54,7 +54,7 @@ final class MessageTextTest {
     void readsReportsOfFailedDeliveriesAndAddressesInUtf8() {
         String report = "From: josé@example.org\r\nContent-Type: message/delivery-status\r\n\r\nAction: failed\r\n";
 
-        MessageText text = MessageText.of(MessageBytes.of(report.getBytes(StandardCharsets.UTF_8)));
+        MessageText text = MessageText.of(MimePart.of(MessageBytes.of(report.getBytes(StandardCharsets.UTF_8))));
 
         assertThat(text.body()).isEqualTo("Action: failed\r\n\n");
         assertThat(text.from()).isEqualTo("josé@example.org");
@@ -91,7 +91,7 @@ final class MessageTextTest {
         byte[] message = "Subject: =?utf-8?q?one?=\r\nContent-Type: text/plain; charset=koi8-r\r\n\r\nМосква"
                 .getBytes(Charset.forName("KOI8-R"));
 
-        MessageText text = MessageText.of(MessageBytes.of(message));
+        MessageText text = MessageText.of(MimePart.of(MessageBytes.of(message)));
 
         assertThat(text.subject()).isEqualTo("one");
         assertThat(text.body()).isEqualTo("Москва\n");
@@ -123,8 +123,8 @@ final class MessageTextTest {
         String fields = ("X: " + "a".repeat(1000) + "\r\n").repeat(600);
         String parts = ("--b\r\n" + fields + "\r\n" + fields + "\r\n").repeat(3);
 
-        MessageText text = MessageText.of(MessageBytes.of(
-                ("Content-Type: multipart/digest; boundary=b\r\n\r\n" + parts).getBytes(StandardCharsets.US_ASCII)));
+        MessageText text = MessageText.of(MimePart.of(MessageBytes.of(
+                ("Content-Type: multipart/digest; boundary=b\r\n\r\n" + parts).getBytes(StandardCharsets.US_ASCII))));
 
         assertThat(text.headers().length()).isEqualTo(MOST_CHARACTERS);
         assertThat(text.body().length()).isEqualTo(MOST_CHARACTERS + 1);

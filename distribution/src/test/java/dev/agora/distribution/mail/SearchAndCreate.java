@@ -19,20 +19,17 @@ final class SearchAndCreate implements Row {
         return "search";
     }
 
-    /** Milliseconds of a search, and mailboxes created in a second. */
-    private record Found(double search, double create) {}
+    /** Milliseconds of the first search, while the index is behind, and of later ones; mailboxes created in a second. */
+    private record Found(double first, double search, double create) {}
 
     @Override
     public List<Figure> measure(Stage stage) throws Exception {
         Found theirs = measure(stage, stage.dovecot());
         Found ours = measure(stage, Stage.door(stage.agora(1).getFirst()));
+        String what = "SEARCH TEXT over " + Figure.number(stage.scale().searched());
         return List.of(
-                Figure.of(
-                        "SEARCH TEXT over " + Figure.number(stage.scale().searched()),
-                        "ms",
-                        theirs.search(),
-                        ours.search(),
-                        Bar.atMost(ours.search(), 20, "ms")),
+                Figure.of(what + ", right after their delivery", "ms", theirs.first(), ours.first(), Bar.NONE),
+                Figure.of(what + ", later", "ms", theirs.search(), ours.search(), Bar.atMost(ours.search(), 20, "ms")),
                 Figure.of(
                         stage.scale().created() + " × CREATE",
                         "/s",
@@ -54,6 +51,9 @@ final class SearchAndCreate implements Row {
                                 Letters.USUAL_BYTES,
                                 number % RARITY == 0 ? "A " + WORD + " sang." : "Nothing sang."));
         try (Imap session = server.open(account)) {
+            Times first = new Times();
+            first.take(() -> search(session, messages / RARITY));
+            stage.pass(stage.scale().warmUp());
             Times search = new Times();
             for (int round = 0; round < SEARCHES; round++) {
                 search.take(() -> search(session, messages / RARITY));
@@ -64,7 +64,8 @@ final class SearchAndCreate implements Row {
                     session.command("CREATE folder" + number);
                 }
             });
-            return new Found(search.median(), stage.scale().created() * SECOND_MILLIS / create.median());
+            return new Found(
+                    first.median(), search.median(), stage.scale().created() * SECOND_MILLIS / create.median());
         }
     }
 

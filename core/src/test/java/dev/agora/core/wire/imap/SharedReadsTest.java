@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.search.Words;
 import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,7 +98,8 @@ class SharedReadsTest extends OneImapNode {
     void readsNoFileForTheHeaderOfALargeMessage() throws IOException {
         try (Socket socket = select()) {
             appendLarge(socket, "List-Id: news\r\n");
-            ask(socket, "c SEARCH TEXT indexed", "c OK");
+            assertThat(node.search.find(account, new Words(Words.Field.TEXT, "indexed"), Duration.ofMinutes(1)))
+                    .isPresent();
             DurableFiles.deleteTree(folder.resolve("blobs"));
 
             assertThat(ask(socket, "d FETCH 1001 BODY.PEEK[HEADER]", "d OK"))

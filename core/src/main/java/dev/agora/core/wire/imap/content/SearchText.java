@@ -128,7 +128,8 @@ final class SearchText {
         char[] letters = LinearText.folded(text).toCharArray();
         int length = 0;
         for (char letter : letters) {
-            boolean isBlank = Character.isWhitespace(letter) || Character.isSpaceChar(letter);
+            boolean isPrintableAscii = letter > ' ' && letter <= '~';
+            boolean isBlank = !isPrintableAscii && (Character.isWhitespace(letter) || Character.isSpaceChar(letter));
             if (isBlank ? length == 0 || letters[length - 1] != ' ' : letter != SOFT_HYPHEN) {
                 letters[length++] = isBlank ? ' ' : letter;
             }

@@ -15,8 +15,8 @@ import java.util.Map;
  * once. Confined to one search.
  */
 final class TextHints {
-    /** After a mass import the index lags behind. What it lacks is read, which is as much work and helps no later search. */
-    private static final Duration MESSAGE_WAIT = Duration.ofSeconds(5);
+    /** Enough to open the index and add the latest mail. After a mass import, reading what it lacks takes a quarter of the time that indexing it does. */
+    private static final Duration MESSAGE_WAIT = Duration.ofSeconds(1);
 
     private static final Duration HEADER_WAIT = Duration.ofMillis(50);
 
