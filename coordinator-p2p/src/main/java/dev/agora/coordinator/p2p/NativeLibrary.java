@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.JarURLConnection;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,9 @@ final class NativeLibrary {
     }
 
     private static long checksum(URL file) throws IOException {
+        if (file.openConnection() instanceof JarURLConnection jar) {
+            return jar.getJarEntry().getCrc();
+        }
         try (CheckedInputStream bytes = new CheckedInputStream(file.openStream(), new CRC32())) {
             bytes.transferTo(OutputStream.nullOutputStream());
             return bytes.getChecksum().getValue();

@@ -30,7 +30,9 @@ public final class Main {
 
     /** Runs the command of this process and ends it; {@code more} are subcommands of other modules, annotated for picocli. */
     public static void execute(String[] args, Object... more) {
-        Locale.setDefault(Locale.ROOT); // Some locales would format keys and DNS records with other digits.
+        // Some locales would format keys and DNS records with other digits.
+        // With the root locale, Bouncy Castle would list all others to find English.
+        Locale.setDefault(Locale.ENGLISH);
         Environment environment = Environment.ofProcess();
         String[] arguments = HiddenArguments.restore(args, environment.variables());
         System.exit(run(arguments, environment, Main::start, more));

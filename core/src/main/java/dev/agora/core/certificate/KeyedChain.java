@@ -91,7 +91,7 @@ public record KeyedChain(
 
     /** Whether it is the server's own certificate alone. */
     boolean lacksIssuers() {
-        return certificates(chainPem).size() == 1;
+        return certificates().size() == 1;
     }
 
     /** Whether it is valid at that time. */
@@ -129,7 +129,17 @@ public record KeyedChain(
 
     /** The server's own certificate. */
     public X509Certificate own() {
-        return certificates(chainPem).getFirst();
+        return certificates().getFirst();
+    }
+
+    /** The server's own certificate, and then the issuer of each. */
+    public List<X509Certificate> certificates() {
+        return certificates(chainPem);
+    }
+
+    /** The server's private key. */
+    public PrivateKey key() {
+        return key(Pem.privateKey(keyPem), own().getPublicKey().getAlgorithm());
     }
 
     /** Whether its issuer is another than its subject, so that it is not self-signed. */

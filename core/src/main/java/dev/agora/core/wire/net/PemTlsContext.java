@@ -8,8 +8,6 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -79,7 +77,9 @@ public final class PemTlsContext implements TlsContextSource {
 
     private static SslContext context(KeyedChain chain, ApplicationProtocolConfig protocols) {
         try {
-            SslContext context = SslContextBuilder.forServer(stream(chain.chainPem()), stream(chain.keyPem()))
+            SslContext context = SslContextBuilder.forServer(chain.key(), chain.certificates())
+                    // Clients are not asked for certificates. By default each context loads the system's authorities.
+                    .trustManager(chain.own())
                     .protocols("TLSv1.3", "TLSv1.2")
                     .ciphers(SUITES)
                     .applicationProtocolConfig(protocols)
@@ -94,10 +94,6 @@ public final class PemTlsContext implements TlsContextSource {
                             + "; bring a certificate with a key of RSA, P-256 or P-384",
                     broken);
         }
-    }
-
-    private static ByteArrayInputStream stream(String pem) {
-        return new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override
