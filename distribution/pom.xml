@@ -46,7 +46,7 @@
         <java classname="dev.agora.distribution.Agora" classpathref="maven.runtime.classpath" fork="true" failonerror="true" output="${project.build.directory}/described/completion/agora.bash"><arg value="completion"/><arg value="bash"/></java>
         <java classname="dev.agora.distribution.Agora" classpathref="maven.runtime.classpath" fork="true" failonerror="true" output="${project.build.directory}/described/completion/agora.fish"><arg value="completion"/><arg value="fish"/></java>
       </target></configuration></execution>
-        <execution><id>warm</id><phase>pre-integration-test</phase><goals><goal>run</goal></goals><configuration><target><exec executable="${archive}/bin/warm-start" failonerror="true"/></target></configuration></execution></executions></plugin>
+        <execution><id>warm</id><phase>pre-integration-test</phase><goals><goal>run</goal></goals><configuration><target><exec executable="${archive}/bin/warm-start" failonerror="true"><arg value="0"/></exec></target></configuration></execution></executions></plugin>
     <!-- What the archive is made of: a bill of materials for programs, a list of licences for people. -->
     <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version>
       <executions><execution><phase>prepare-package</phase><goals><goal>makeBom</goal></goals><configuration>

@@ -86,7 +86,8 @@ public final class ProcessCluster implements AutoCloseable {
         awaitVoters(nodes.size());
     }
 
-    private void awaitVoters(int voters) {
+    /** The same where only so many of them vote. */
+    void awaitVoters(int voters) {
         for (NodeProcess node : nodes) {
             await(
                     node,

@@ -4,49 +4,54 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.admin.AdminException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The run that {@code bin/warm-start} records: a node joins another one, takes mail as a follower and then as the leader, and shows it by IMAP and JMAP. Runs on the main
+ * The run that {@code bin/warm-start} records: a node of a cluster of two starts again, and serves some users as a follower and then as the leader. Runs on the main
  * thread of a process of its own.
  */
 public final class Rehearsal {
-    /** The JVM compiles a method at its 256th call, and records only what it has compiled. */
-    private static final int TIMES = 300;
+    private static final int USERS = 4;
 
-    private static final int SMALL_BYTES = 4_000;
-    private static final int LARGE_BYTES = 100_000;
     /** The JVM writes its record when it ends. */
     private static final int WRITING_MINUTES = 5;
 
-    private static final List<String> COMMANDS = List.of(
-            "LIST \"\" *",
-            "UID FETCH 1:* (FLAGS INTERNALDATE ENVELOPE BODYSTRUCTURE BODY[])",
-            "SEARCH TEXT entry",
-            "STORE 1 +FLAGS (\\Deleted)",
-            "EXPUNGE");
-
     private Rehearsal() {}
 
-    /** Takes a folder for the nodes, and the options of the JVMs that record a node and a command. */
+    /** Takes a folder for the nodes, the options of the JVMs that record a node and a command, and the seconds for which the users work. */
     public static void main(String[] arguments) throws IOException, InterruptedException, AdminException {
         Path folder = Path.of(arguments[0]);
+        Duration half = Duration.ofSeconds(Long.parseLong(arguments[3])).dividedBy(2);
         List<Site> sites = Site.loopback(2);
-        NodeProcess founder = new NodeProcess(2, sites.getLast(), folder, "", List.of());
+        // As the only voter it keeps its office while the other node restarts.
+        NodeProcess founder = new NodeProcess(2, sites.getLast(), folder, "", List.of("--raft.max-voters=1"));
         NodeProcess recorded = new NodeProcess(
                 1,
                 sites.getFirst(),
                 folder,
                 "",
                 List.of("--seed-nodes=" + founder.site().seed()));
-        founder.environment("AGORA_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
-        recorded.environment("AGORA_JAVA_OPTIONS", arguments[1]);
         try (ProcessCluster cluster = new ProcessCluster(List.of(recorded, founder))) {
             Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "rehearsal-end"));
             cluster.start();
-            cluster.awaitVoters();
-            cluster.addAccount(ProcessCluster.ADDRESS);
+            cluster.awaitVoters(1);
+            List<RehearsedUser> users = new ArrayList<>();
+            for (int user = 1; user <= USERS; user++) {
+                String address = "user" + user + "@agora.example";
+                cluster.addAccount(address);
+                users.add(new RehearsedUser(recorded, address));
+            }
+            // A node joins once and starts often, so a later start is recorded.
+            recorded.environment("AGORA_JAVA_OPTIONS", arguments[1]);
+            restart(recorded);
+            cluster.awaitVoters(1);
             try {
                 Tool.run(
                         "env",
@@ -55,16 +60,13 @@ public final class Rehearsal {
                         "cluster",
                         "status",
                         "--data.path=" + recorded.data());
-                deliver(recorded, "following");
-                founder.stop(); // It hands its office over.
-                founder.start();
-                cluster.awaitVoters();
-                deliver(recorded, "leading");
-                read(recorded);
+                play(users, half);
+                changeLeader(cluster, founder);
+                play(users, half);
                 recorded.ask(
                         "x:BlockedAddress/block",
                         JsonNodeFactory.instance.objectNode().put("address", "192.0.2.1"));
-            } catch (IOException | AdminException refused) {
+            } catch (IOException | AdminException | ExecutionException refused) {
                 // A busy machine may answer "try again"; the record of the start is worth having all the same.
                 System.err.println("warm-start: only a part of the work is recorded: " + refused);
             }
@@ -74,28 +76,31 @@ public final class Rehearsal {
         }
     }
 
-    /** Delivers message after message, each of which an idle session hears of. */
-    private static void deliver(NodeProcess node, String sender) throws IOException, InterruptedException {
-        try (Imap idling = new Imap(node)) {
-            int before = idling.exists();
-            idling.idle();
-            for (int number = 1; number <= TIMES; number++) {
-                int bytes = number < TIMES ? SMALL_BYTES : LARGE_BYTES;
-                Lmtp.deliver(node, new LedgerMail(sender, number, ProcessCluster.ADDRESS, bytes));
-                idling.awaitExists(before + number);
-            }
+    /** Gives the other node a vote, and then lets it win an election. */
+    private static void changeLeader(ProcessCluster cluster, NodeProcess leader) throws IOException {
+        for (String setting : List.of("--raft.max-voters=2", "--raft.election-timeout=30s")) {
+            leader.move(leader.site(), List.of(setting));
+            restart(leader);
+            cluster.awaitVoters();
         }
     }
 
-    private static void read(NodeProcess node) throws IOException, InterruptedException {
-        try (Imap reading = new Imap(node);
-                Jmap jmap = new Jmap(node)) {
-            for (String command : COMMANDS) {
-                reading.command(command);
+    private static void restart(NodeProcess node) throws IOException {
+        node.stop();
+        node.start();
+    }
+
+    private static void play(List<RehearsedUser> users, Duration time) throws InterruptedException, ExecutionException {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<Boolean>> plays = users.stream()
+                    .map(user -> threads.submit(() -> {
+                        user.play(time);
+                        return true;
+                    }))
+                    .toList();
+            for (Future<Boolean> play : plays) {
+                play.get();
             }
-            jmap.call(
-                    "Email/get",
-                    "\"ids\":" + jmap.call("Email/query", "\"limit\":10").path("ids"));
         }
     }
 }

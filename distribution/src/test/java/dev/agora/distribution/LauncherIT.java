@@ -1,6 +1,7 @@
 package dev.agora.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.agora.core.model.Release;
 import java.io.IOException;
@@ -36,6 +37,15 @@ class LauncherIT {
         assertThat(Tool.run("env", flags, agora, "--version"))
                 .contains(Release.VERSION)
                 .doesNotContain("AOTCache=");
+    }
+
+    @Test
+    void keepsItsCacheWhenWarmStartIsGivenNoNumber() {
+        assertThatIOException()
+                .isThrownBy(
+                        () -> Tool.run(Archive.home().resolve("bin/warm-start").toString(), "--help"))
+                .withMessageContaining("usage: warm-start [SECONDS]");
+        assertThat(Archive.home().resolve("lib/agora.aot")).exists();
     }
 
     @ParameterizedTest
