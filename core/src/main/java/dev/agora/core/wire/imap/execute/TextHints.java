@@ -15,7 +15,7 @@ import java.util.Map;
  * once. Confined to one search.
  */
 final class TextHints {
-    /** Enough to open the index and add the latest mail. After a mass import, reading what it lacks takes a quarter of the time that indexing it does. */
+    /** Enough to open the index and add the latest mail. After a mass import, reading what it lacks takes about a third of the time that indexing it does. */
     private static final Duration MESSAGE_WAIT = Duration.ofSeconds(1);
 
     private static final Duration HEADER_WAIT = Duration.ofMillis(50);
