@@ -41,27 +41,21 @@ final class NamespaceNetwork implements Network {
         subnet = "10." + (128 + process / 256 % 64 + 64L * (count % 2)) + "." + process % 256 + ".";
     }
 
-    /** Whether this machine lets the test make namespaces. System property {@code agora.faults.network=proxies} says no. */
-    static boolean isPermitted() {
-        if (System.getProperty("agora.faults.network", "").equals("proxies")) {
-            return false;
-        }
-        try (NamespaceNetwork trial = create(1)) {
-            return trial.nodes == 1;
-        } catch (IOException forbidden) {
-            return false;
-        }
-    }
-
-    /** Makes the namespaces. */
+    /** Makes the namespaces. @throws IOException when this machine does not permit them; it says what is needed */
     static NamespaceNetwork create(int nodes) throws IOException {
         NamespaceNetwork network = new NamespaceNetwork(nodes);
         try {
             network.build();
             return network;
         } catch (IOException failed) {
-            network.close();
-            throw failed;
+            IOException explained = new IOException(
+                    "network namespaces need root, iproute2 and nftables: " + failed.getMessage(), failed);
+            try {
+                network.close();
+            } catch (IOException alsoFailed) {
+                explained.addSuppressed(alsoFailed);
+            }
+            throw explained;
         }
     }
 

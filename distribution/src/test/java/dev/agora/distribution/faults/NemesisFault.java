@@ -2,6 +2,7 @@ package dev.agora.distribution.faults;
 
 import dev.agora.distribution.NodeProcess;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /** A fault whose nodes are prepared for each harm of a {@link Nemesis}. */
@@ -9,6 +10,12 @@ interface NemesisFault extends DiskFault {
     @Override
     default boolean isDear() {
         return true;
+    }
+
+    /** Proxies lose no packets, and carry no coordinator. */
+    @Override
+    default Network network(int nodes, Path folder) throws IOException {
+        return NamespaceNetwork.create(nodes);
     }
 
     @Override

@@ -8,7 +8,12 @@ import java.nio.file.Path;
 interface Network extends AutoCloseable {
     /** Namespaces where this machine permits them, else proxies, whose files are written into {@code folder}. */
     static Network create(int nodes, Path folder) throws IOException {
-        return NamespaceNetwork.isPermitted() ? NamespaceNetwork.create(nodes) : ProxyNetwork.create(nodes, folder);
+        try {
+            return NamespaceNetwork.create(nodes);
+        } catch (IOException forbidden) {
+            System.out.println("faults: on proxies and without a coordinator, because " + forbidden.getMessage());
+            return ProxyNetwork.create(nodes, folder);
+        }
     }
 
     /** Where a node runs. */
