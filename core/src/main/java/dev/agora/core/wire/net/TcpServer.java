@@ -54,6 +54,7 @@ public class TcpServer implements AutoCloseable {
     private final Drain handlers = new Drain();
     private final Guests guests;
     private final Repeats refusals = new Repeats(Duration.ofSeconds(10));
+    private final Repeats bugs = new Repeats(Duration.ofSeconds(10));
     private final AtomicLong ids = new AtomicLong();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     /** Published to the event loops. */
@@ -247,7 +248,15 @@ public class TcpServer implements AutoCloseable {
         if (listener.implicitTls()) {
             channel.pipeline().addLast(new CertificateSelector(tls));
         }
-        connection.install(protocol.apply(connection), listener.implicitTls(), isSecured);
+        try {
+            connection.install(protocol.apply(connection), listener.implicitTls(), isSecured);
+        } catch (RuntimeException | LinkageError bug) { // Netty would close the connection without a word.
+            if (bugs.next() > 0) {
+                log.error("{}: a connection of {} cannot be served; please report this", name, peer.address(), bug);
+            }
+            connection.cut();
+            return;
+        }
         if (handlers.tryBegin()) {
             connection.whenEnded(handlers::end);
         } else {
