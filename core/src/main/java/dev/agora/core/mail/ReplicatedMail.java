@@ -2,7 +2,6 @@ package dev.agora.core.mail;
 
 import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.model.AccountId;
-import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
@@ -40,8 +39,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -263,14 +260,8 @@ public final class ReplicatedMail implements MailService {
     }
 
     private List<Optional<EncodedSummary>> readSummaries(AccountId account, List<MessageRow> messages) {
-        List<EmailId> ids = messages.stream().map(MessageRow::email).toList();
-        List<byte @Nullable []> rows =
-                store.read(reads -> reads.messages(account).summaries(ids));
-        return IntStream.range(0, ids.size())
-                .mapToObj(index -> Optional.ofNullable(rows.get(index))
-                        .map(row -> new EncodedSummary(
-                                row, messages.get(index).source().header())))
-                .toList();
+        return store.read(reads -> reads.messages(account)
+                .summaries(messages, MessageRow::email, row -> row.source().header()));
     }
 
     @Override

@@ -2,15 +2,21 @@ package dev.agora.core.mime;
 
 import com.google.protobuf.ByteString;
 import dev.agora.core.wireformat.mime.SummaryRecord;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Summary} as it is stored. Each method decodes only what it returns, and throws {@link IllegalArgumentException} when that is damaged. Immutable.
+ * A {@link Summary} as it is stored. Each method decodes only what it returns, and throws {@link IllegalArgumentException} when that is damaged or of another version. Immutable.
  */
 public final class EncodedSummary {
-    private final SummaryRecord record;
+    private final byte[] bytes;
     private final byte[] prefix;
+
+    /** Parsed at the first use. Threads that meet here parse the same bytes. */
+    private volatile @Nullable SummaryRecord opened;
 
     /** Opens the stored summary of a message before which no lines were put. */
     public EncodedSummary(byte[] bytes) {
@@ -20,18 +26,17 @@ public final class EncodedSummary {
     /**
      * Opens a stored summary.
      *
-     * @param bytes what {@link Summary#encode} gave
+     * @param bytes what {@link Summary#encode} gave; not copied
      * @param prefix the header lines that were put before the message since; not copied
-     * @throws IllegalArgumentException when it is truncated, damaged or of another version
      */
     public EncodedSummary(byte[] bytes, byte[] prefix) {
-        this.record = SummaryCodec.open(bytes);
+        this.bytes = bytes;
         this.prefix = prefix;
     }
 
     /** The size of the stored form. */
     public int octets() {
-        return record.getSerializedSize();
+        return bytes.length;
     }
 
     /** All of it. */
@@ -41,44 +46,68 @@ public final class EncodedSummary {
 
     /** See {@link Summary#envelope}. */
     public Envelope envelope() {
-        return SummaryCodec.envelopeOf(record);
+        return SummaryCodec.envelopeOf(record());
     }
 
     /** See {@link Summary#references}. */
     public List<String> references() {
-        return record.getReferencesList().stream().map(SummaryCodec::text).toList();
+        return record().getReferencesList().stream().map(SummaryCodec::text).toList();
     }
 
     /** See {@link Summary#preview}. */
     public String preview() {
-        return record.getPreview();
+        return record().getPreview();
     }
 
     /** See {@link Summary#hasAttachment}. */
     public boolean hasAttachment() {
-        return record.getHasAttachment();
+        return record().getHasAttachment();
     }
 
     /** Whether {@link #header} is there. Such a summary is whole. */
     public boolean hasHeader() {
-        return record.hasHeader();
+        return record().hasHeader();
     }
 
     /** The message up to where its body begins; empty unless {@link Summary#encodeWithHeader} stored that. */
     public Optional<MessageBytes> header() {
-        return hasHeader()
-                ? Optional.of(MessageBytes.of(
-                        ByteString.copyFrom(prefix).concat(record.getHeader()).toByteArray()))
-                : Optional.empty();
+        return hasHeader() ? Optional.of(behindPrefix(record().getHeader())) : Optional.empty();
+    }
+
+    /** Whether {@link #fields} gives the {@link ListedFields}. Such a summary is whole. */
+    public boolean hasListedFields() {
+        return hasHeader() || record().hasListedFields();
+    }
+
+    /** A header that has all the message's fields of these names, and may have others; empty when only the message has that. */
+    public Optional<MessageBytes> fields(Collection<String> names) {
+        return record().hasListedFields() && ListedFields.include(names)
+                ? Optional.of(behindPrefix(record().getListedFields()))
+                : header();
+    }
+
+    private MessageBytes behindPrefix(ByteString fields) {
+        byte[] both = Arrays.copyOf(prefix, prefix.length + fields.size());
+        fields.copyTo(both, prefix.length);
+        return MessageBytes.of(both);
     }
 
     /** Whether the envelope and the structure are complete; if not, they are to be had of the message only. */
     public boolean isWhole() {
-        return record.hasStructure();
+        return record().hasStructure();
     }
 
     /** See {@link Summary#structure}; its offsets count from the first line that was put before the message. */
     public Optional<PartStructure> structure() {
-        return isWhole() ? Optional.of(SummaryCodec.structureOf(record, prefix.length)) : Optional.empty();
+        return isWhole() ? Optional.of(SummaryCodec.structureOf(record(), prefix.length)) : Optional.empty();
+    }
+
+    private SummaryRecord record() {
+        SummaryRecord record = opened;
+        if (record == null) {
+            record = SummaryCodec.open(bytes);
+            opened = record;
+        }
+        return record;
     }
 }

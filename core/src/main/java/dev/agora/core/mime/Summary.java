@@ -71,13 +71,21 @@ public record Summary(
         return SummaryCodec.encode(this);
     }
 
-    /** The same with the header of its message, if both fit; see {@link EncodedSummary#header}. */
+    /** The same with the {@link ListedFields} of its message, if both fit; see {@link EncodedSummary#fields}. */
+    public byte[] encodeWithListedFields(MessageBytes message) {
+        return structure
+                .map(_ -> SummaryCodec.encodeWithListedFields(this, ListedFields.of(message)))
+                .filter(both -> both.length <= MOST_OCTETS)
+                .orElseGet(this::encode);
+    }
+
+    /** The same with the whole header of its message, if both fit; see {@link EncodedSummary#header}. */
     public byte[] encodeWithHeader(MessageBytes message) {
         return structure
                 .map(parts -> new MimePart(message, parts).header().first(MOST_OCTETS))
-                .map(header -> SummaryCodec.encode(this, header))
+                .map(header -> SummaryCodec.encodeWithHeader(this, header))
                 .filter(both -> both.length <= MOST_OCTETS)
-                .orElseGet(this::encode);
+                .orElseGet(() -> encodeWithListedFields(message));
     }
 
     /** Whether {@link #references()} had room for one more id, and so lacks none; if not, they are to be had of the message only. */

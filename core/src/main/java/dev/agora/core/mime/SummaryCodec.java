@@ -18,21 +18,23 @@ final class SummaryCodec {
     private SummaryCodec() {}
 
     static int octets(Summary summary) {
-        return 1 + written(summary).getSerializedSize();
+        return 1 + written(summary).build().getSerializedSize();
     }
 
     static byte[] encode(Summary summary) {
         return versioned(written(summary));
     }
 
-    static byte[] encode(Summary summary, Slice header) {
-        return versioned(written(summary).toBuilder()
-                .setHeader(ByteString.copyFrom(header.toByteArray()))
-                .build());
+    static byte[] encodeWithHeader(Summary summary, Slice header) {
+        return versioned(written(summary).setHeader(ByteString.copyFrom(header.toByteArray())));
     }
 
-    private static byte[] versioned(SummaryRecord record) {
-        byte[] body = record.toByteArray();
+    static byte[] encodeWithListedFields(Summary summary, Slice fields) {
+        return versioned(written(summary).setListedFields(ByteString.copyFrom(fields.toByteArray())));
+    }
+
+    private static byte[] versioned(SummaryRecord.Builder record) {
+        byte[] body = record.build().toByteArray();
         byte[] bytes = new byte[body.length + 1];
         bytes[0] = VERSION;
         System.arraycopy(body, 0, bytes, 1, body.length);
@@ -67,7 +69,7 @@ final class SummaryCodec {
         }
     }
 
-    private static SummaryRecord written(Summary summary) {
+    private static SummaryRecord.Builder written(Summary summary) {
         SummaryRecord.Builder record = SummaryRecord.newBuilder()
                 .setEnvelope(envelope(summary.envelope()).toByteString())
                 .setPreview(summary.preview())
@@ -76,7 +78,7 @@ final class SummaryCodec {
         summary.structure()
                 .ifPresent(structure ->
                         record.setStructure(PartCodec.written(structure, 0).toByteString()));
-        return record.build();
+        return record;
     }
 
     static EnvelopeRecord envelope(Envelope envelope) {

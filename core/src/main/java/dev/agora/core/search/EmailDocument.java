@@ -45,7 +45,7 @@ final class EmailDocument {
         document.add(received);
         for (Words.Field field : Words.Field.values()) {
             if (field != Words.Field.TEXT) {
-                FieldTerms terms = new FieldTerms(WordQueries.OF_TEXT.contains(field));
+                FieldTerms terms = new FieldTerms();
                 texts.put(field, terms);
                 document.add(new Field(field.name(), terms, type(field)));
             }

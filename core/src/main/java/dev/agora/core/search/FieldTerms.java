@@ -6,21 +6,18 @@ import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.BytesRefBuilder;
 
-/** Gives Lucene the words of one text after another, as terms of their account's {@link Vocabulary}. Confined to one thread. */
+/** Gives Lucene the words of one text after another, as terms of their account's {@link Vocabulary}. A word that the text has in other letters comes a second time, marked. Confined to one thread. */
 final class FieldTerms extends TokenStream {
     private final TermStream words = new TermStream();
     private final BytesRefBuilder term = new BytesRefBuilder();
     private final PositionIncrementAttribute step;
-    private final boolean isMarking;
     private BytesRef plain = new BytesRef();
     private BytesRef marked = new BytesRef();
     private boolean isMarkedNext;
     /** Where the next term begins in a long word; 0 at any other word. */
     private int offset;
 
-    /** With {@code isMarking}, a word that the text has in other letters comes a second time, marked. */
-    FieldTerms(boolean isMarking) {
-        this.isMarking = isMarking;
+    FieldTerms() {
         addAttribute(BytesTermAttribute.class).setBytesRef(term.get());
         // Behind the term: the other way round Lucene makes a term of its own for it.
         step = addAttribute(PositionIncrementAttribute.class);
@@ -45,7 +42,7 @@ final class FieldTerms extends TokenStream {
         term.copyBytes(isMarkedNext ? marked : plain);
         int left = words.term().length - offset;
         term.append(words.term().bytes, offset, Math.min(left, Vocabulary.LONGEST));
-        isMarkedNext = !isMarkedNext && isMarking && words.isChanged();
+        isMarkedNext = !isMarkedNext && words.isChanged();
         if (!isMarkedNext) {
             offset = left > Vocabulary.LONGEST ? offset + Vocabulary.STRIDE : 0;
         }

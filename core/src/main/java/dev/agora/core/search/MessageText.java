@@ -60,7 +60,7 @@ public record MessageText(String from, String to, String cc, String bcc, String 
         return body.toString();
     }
 
-    /** All header fields of a message and of its parts, decoded, each with its name on a line of its own (RFC 9051 §6.4.4 TEXT). */
+    /** All header fields of a message and of its parts, decoded, each with its name on a line of its own (RFC 9051 §6.4.4 TEXT). Signatures are left out, see {@link OpaqueFields}. */
     public static String headers(MimePart message) {
         StringBuilder text = new StringBuilder();
         headers(message, text);
@@ -75,7 +75,7 @@ public record MessageText(String from, String to, String cc, String bcc, String 
             text.append(text.isEmpty() ? "" : "\n")
                     .append(field.name())
                     .append(": ")
-                    .append(DecodedText.ofHeader(field.value()));
+                    .append(OpaqueFields.readable(field.name(), DecodedText.ofHeader(field.value())));
         }
         text.setLength(Math.min(text.length(), MOST_CHARACTERS));
         part.children().forEach(child -> headers(child, text));

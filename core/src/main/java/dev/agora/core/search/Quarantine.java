@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.apache.lucene.util.ThreadInterruptedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +42,7 @@ final class Quarantine {
     /** Puts a message in; without words if it cannot be read, or the node has ended twice while it was. */
     void put(WordIndex index, AccountId account, StoredEmail email, MessageBytes bytes) throws IOException {
         if (bytes.size() < LEAST_OCTETS) {
-            read(index, account, email, () -> MimePart.of(bytes));
+            read(index, account, email, bytes, Optional.empty());
             return;
         }
         Path attempts = folder.resolve("attempts-" + email.content().blob());
@@ -56,29 +55,26 @@ final class Quarantine {
             index.put(account, email.id(), email.content().received(), Optional.of(NO_TEXT));
             return;
         }
-        Supplier<MimePart> message = asSummarized(account, email, bytes);
+        // With the parts from its summary, no attachment is read.
+        Optional<EncodedSummary> summary = store.read(reads -> reads.messages(account)
+                .summaries(List.of(email), StoredEmail::id, _ -> email.content().header())
+                .getFirst());
         try {
             Files.write(attempts, new byte[1], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-            read(index, account, email, message);
+            read(index, account, email, bytes, summary);
         } finally {
             Files.deleteIfExists(attempts);
         }
     }
 
-    /** Takes the parts from the message's summary where that has them, so that no attachment is read. */
-    private Supplier<MimePart> asSummarized(AccountId account, StoredEmail email, MessageBytes bytes) {
-        Optional<byte[]> summary = store.read(reads -> Optional.ofNullable(
-                reads.messages(account).summaries(List.of(email.id())).getFirst()));
-        return () -> summary.flatMap(
-                        row -> new EncodedSummary(row, email.content().header()).structure())
-                .map(parts -> new MimePart(bytes, parts))
-                .orElseGet(() -> MimePart.of(bytes));
-    }
-
-    private static void read(WordIndex index, AccountId account, StoredEmail email, Supplier<MimePart> message)
+    private static void read(
+            WordIndex index, AccountId account, StoredEmail email, MessageBytes bytes, Optional<EncodedSummary> summary)
             throws IOException {
         try {
-            index.put(account, email.id(), email.content().received(), Optional.of(MessageText.of(message.get())));
+            MimePart message = summary.flatMap(EncodedSummary::structure)
+                    .map(parts -> new MimePart(bytes, parts))
+                    .orElseGet(() -> MimePart.of(bytes));
+            index.put(account, email.id(), email.content().received(), Optional.of(MessageText.of(message)));
         } catch (RuntimeException | StackOverflowError bug) {
             if (!index.isOpen() || bug instanceof ThreadInterruptedException) {
                 throw bug;

@@ -56,7 +56,7 @@ final class WordIndex implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(WordIndex.class);
 
     /** To be raised when messages have other terms or fields than before: an index of another format is made anew. */
-    private static final String FORMAT = "15";
+    private static final String FORMAT = "16";
 
     private static final String FORMAT_KEY = "format";
     private static final String POSITION = "position";
@@ -335,17 +335,16 @@ final class WordIndex implements AutoCloseable {
                         .toList());
     }
 
-    /** Tells which messages of those that are in have a text in the headers, the parts, or anywhere. */
+    /** Tells which messages of those that are in have a text in a field. */
     TextHits holding(AccountId account, Words text) {
         List<String> terms = terms(text);
         if (terms.isEmpty()) {
             return TextHits.UNKNOWN;
         }
         FoundEmails open = WordQueries.isPlainWord(text.text(), terms)
-                ? found(account, List.of(WordQueries.any(Vocabulary.of(account).marked(), text.field(), terms)))
+                ? found(account, List.of(WordQueries.any(Vocabulary.of(account).marked(), text, terms)))
                 : FoundEmails.ALL;
-        return new TextHits(
-                found(account, List.of(WordQueries.any(Vocabulary.of(account), text.field(), terms))), open);
+        return new TextHits(found(account, List.of(WordQueries.any(Vocabulary.of(account), text, terms))), open);
     }
 
     /** The same while messages are missing: all may have the text but those that are in without it. */
@@ -355,7 +354,7 @@ final class WordIndex implements AutoCloseable {
             return TextHits.UNKNOWN;
         }
         Roaring64Bitmap without = find(account, List.of()).ids;
-        without.andNot(find(account, List.of(WordQueries.any(Vocabulary.of(account), text.field(), terms))).ids);
+        without.andNot(find(account, List.of(WordQueries.any(Vocabulary.of(account), text, terms))).ids);
         return new TextHits(new FoundEmails(without, true, List.of()), FoundEmails.ALL);
     }
 

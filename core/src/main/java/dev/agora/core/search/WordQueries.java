@@ -23,8 +23,8 @@ final class WordQueries {
 
     private static final int ASCII = 0x80;
 
-    /** The fields that are looked through for parts of words. */
-    static final Set<Words.Field> OF_TEXT = Set.of(Words.Field.HEADERS, Words.Field.BODY);
+    /** The fields in which {@link #any} looks for {@link Words.Field#TEXT}. */
+    private static final Set<Words.Field> OF_TEXT = Set.of(Words.Field.HEADERS, Words.Field.BODY);
 
     private WordQueries() {}
 
@@ -35,18 +35,19 @@ final class WordQueries {
                 && text.chars().allMatch(letter -> letter < ASCII);
     }
 
-    /** Finds messages with these terms one after another, of which the first and the last may be parts of longer ones, and those of an unknown text. */
-    static Query any(Vocabulary among, Words.Field where, List<String> terms) {
+    /** Finds messages that have the terms of a text, and those of an unknown text. A term at either end of the text may be a part of a longer one. */
+    static Query any(Vocabulary among, Words text, List<String> terms) {
+        String letters = text.text();
+        boolean beginsWithGap = Sign.of(letters.codePointAt(0)).kind() == Sign.Kind.GAP;
+        boolean endsWithGap = Sign.of(letters.codePointBefore(letters.length())).kind() == Sign.Kind.GAP;
         BooleanQuery.Builder any = new BooleanQuery.Builder().add(new TermQuery(EmailDocument.UNKNOWN), Occur.SHOULD);
-        for (Words.Field field : where == Words.Field.TEXT ? OF_TEXT : Set.of(where)) {
+        for (Words.Field field : text.field() == Words.Field.TEXT ? OF_TEXT : Set.of(text.field())) {
             BooleanQuery.Builder each = new BooleanQuery.Builder();
             for (int at = 0; at < terms.size(); at++) {
-                String term = terms.get(at);
-                String part = beginning(term);
+                String part = beginning(terms.get(at));
+                boolean isEnd = (at < terms.size() - 1 || endsWithGap) && part.equals(terms.get(at));
                 each.add(
-                        new PartOfTerm(
-                                field.name(),
-                                new PartOfTerm.Part(among, part, at > 0, at < terms.size() - 1 && part.equals(term))),
+                        new PartOfTerm(field.name(), new PartOfTerm.Part(among, part, at > 0 || beginsWithGap, isEnd)),
                         Occur.FILTER);
             }
             any.add(each.build(), Occur.SHOULD);

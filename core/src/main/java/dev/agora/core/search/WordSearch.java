@@ -13,7 +13,7 @@ public interface WordSearch {
     Optional<FoundEmails> find(AccountId account, Words words, Duration timeout);
 
     /**
-     * Tells which messages have a text, in letters of any size, in a field: {@code HEADERS}, {@code BODY} or {@code TEXT}, which is both. Waits for the index at most
+     * Tells which messages have a text, in letters of any size, in a field. Here {@code TEXT} stands for {@code HEADERS} and {@code BODY}. Waits for the index at most
      * {@code timeout}; what is not in by then must be read.
      */
     TextHits holding(AccountId account, Words text, Duration timeout);

@@ -1,5 +1,6 @@
 package dev.agora.core.store;
 
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ChangeType;
@@ -29,10 +30,12 @@ import java.util.PrimitiveIterator;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
@@ -234,10 +237,22 @@ public final class MessageReads {
         return found.stream().findFirst();
     }
 
-    /** What lists show of messages, in that order, as {@code mime.Summary} encodes it; null where there is none. Offsets count from the blob's begin. */
-    public List<byte @Nullable []> summaries(List<EmailId> ids) {
-        return state.getAll(
-                Table.SUMMARIES, ids.stream().map(id -> Keys.email(account, id)).toList());
+    /**
+     * The summaries of messages, in that order; empty where a message is gone.
+     *
+     * @param prefix gives the header lines that were put before a message's blob
+     */
+    public <M> List<Optional<EncodedSummary>> summaries(
+            List<M> messages, Function<M, EmailId> id, Function<M, byte[]> prefix) {
+        List<byte @Nullable []> rows = state.getAll(
+                Table.SUMMARIES,
+                messages.stream()
+                        .map(message -> Keys.email(account, id.apply(message)))
+                        .toList());
+        return IntStream.range(0, rows.size())
+                .mapToObj(index -> Optional.ofNullable(rows.get(index))
+                        .map(row -> new EncodedSummary(row, prefix.apply(messages.get(index)))))
+                .toList();
     }
 
     /** UIDs of a mailbox from {@code first} on whose messages have a bit. */

@@ -14,6 +14,17 @@ public final class MimeFuzz {
         if (written.length > Summary.MOST_OCTETS || !Summary.decode(written).equals(summary)) {
             throw new AssertionError("written as " + written.length + " octets, " + summary + " is not read again");
         }
+        List<String> names = List.of("To", "Subject");
+        String fields = HeaderBlock.of(message).fields(names::contains).toString();
+        if (new EncodedSummary(summary.encodeWithListedFields(message))
+                .fields(names)
+                .filter(stored -> !HeaderBlock.of(stored)
+                        .fields(names::contains)
+                        .toString()
+                        .equals(fields))
+                .isPresent()) {
+            throw new AssertionError("the summary has other fields than " + fields);
+        }
         walk(List.of(MimePart.of(message)), bytes.length);
         try {
             var _ = new EncodedSummary(bytes).envelope();

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Of random and changed messages: a summary survives being stored, and leads to the same octets as reading the message again. */
@@ -72,6 +74,25 @@ class SummaryPropertyTest {
             nested += before.size() > 2 ? 1 : 0;
         }
         assertThat(nested).as("messages with parts").isGreaterThan(1000);
+    }
+
+    @Test
+    void keepsTheListedFieldsAsTheMessageHasThem() {
+        List<String> names = List.of("return-path", "from", "to", "subject", "references", "content-type");
+        Predicate<String> isNamed = name -> names.contains(name.toLowerCase(Locale.ROOT));
+        for (int round = 0; round < 20_000; round++) {
+            String message = random.nextBoolean() ? changed(SampleMessages.REPLY) : made();
+            MessageBytes arrived = SampleMessages.bytes(message);
+
+            EncodedSummary stored = new EncodedSummary(
+                    Summary.of(arrived).encodeWithListedFields(arrived), PREFIX.getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(HeaderBlock.of(stored.fields(names).orElseThrow()).fields(isNamed))
+                    .as(message)
+                    .hasToString(HeaderBlock.of(SampleMessages.bytes(PREFIX + message))
+                            .fields(isNamed)
+                            .toString());
+        }
     }
 
     /** Header and body of each part. */

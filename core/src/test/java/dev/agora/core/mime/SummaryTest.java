@@ -48,6 +48,18 @@ class SummaryTest {
                         .isEqualTo(of(message)));
     }
 
+    @Test
+    void storesTheSameListedFieldsForEver() {
+        MessageBytes message = SampleMessages.bytes("X-Mailer: pen\r\nlist-id: a\r\n\r\n");
+        HexFormat hex = HexFormat.of();
+
+        assertThat(hex.formatHex(Summary.of(message).encodeWithListedFields(message)))
+                .isEqualTo(hex.formatHex(Summary.of(message).encode()) + "3a0e6c6973742d69643a20610d0a0d0a");
+        assertThat(ListedFields.NAMES)
+                .as("stored summaries lack a name that is added")
+                .hasSize(44);
+    }
+
     /** RFC 5322 A.6.1, and a date that is folded with a tab. */
     @Test
     void readsObsoleteForms() {

@@ -71,7 +71,7 @@ final class TermStreamTest {
     @ParameterizedTest
     @CsvSource({"plain, 1", "ёлка, 1", "café, 2", "so\u00ADft, 2"})
     void marksAWordThatOnlySeemsToBeAscii(String word, int terms) {
-        FieldTerms field = new FieldTerms(true);
+        FieldTerms field = new FieldTerms();
         field.over(Vocabulary.of(new AccountId(1)), word);
 
         assertThat(Stream.generate(() -> field).takeWhile(FieldTerms::incrementToken))

@@ -1,5 +1,7 @@
 package dev.agora.distribution.mail;
 
+import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +16,9 @@ final class Letters {
     private static final int ONE_ATTACHMENT_IN = 5;
     private static final int ATTACHMENT_BYTES = 1 << 20;
     private static final int FILTER_FIELDS = 80;
+    private static final List<String> SIGNED =
+            List.of("ARC-Seal", "ARC-Message-Signature", "DKIM-Signature", "X-Google-DKIM-Signature");
+    private static final int SIGNATURE_BYTES = 256;
     private static final int STOCK_LINES = 20_000;
     private static final int WORDS = 9;
     private static final int WORD = 7;
@@ -69,6 +74,20 @@ final class Letters {
                 + (number % ONE_ATTACHMENT_IN == 0
                         ? withAttachment(recipient, ATTACHMENT_BYTES)
                         : next(recipient, USUAL_BYTES));
+    }
+
+    /** Header fields that sign a message, as mail from Gmail has them: 1.5 KB of Base64, and another one for each number. */
+    static String signatures(int number) {
+        Random random = new Random(number);
+        Base64.Encoder folding = Base64.getMimeEncoder(72, new byte[] {'\r', '\n', '\t'});
+        byte[] signature = new byte[SIGNATURE_BYTES];
+        StringBuilder fields = new StringBuilder();
+        for (String name : SIGNED) {
+            random.nextBytes(signature);
+            fields.append(
+                    name + ": a=rsa-sha256; d=herald.example;\r\n\tb=" + folding.encodeToString(signature) + "\r\n");
+        }
+        return fields.toString();
     }
 
     private String head(String recipient) {

@@ -4,12 +4,20 @@ import dev.agora.distribution.Imap;
 import java.io.IOException;
 import java.util.List;
 
-/** A word searched in the text of many messages, and mailboxes created one after another. */
+/** Searches among many signed messages, and mailboxes created one after another. */
 final class SearchAndCreate implements Row {
     private static final String WORD = "nightingale";
 
     /** Each so many messages, one has the word. */
     private static final int RARITY = 100;
+
+    private static final String IN_TEXT = "SEARCH TEXT " + WORD;
+
+    /** As a mail program's search box asks. */
+    private static final String IN_LIST = "SEARCH OR SUBJECT " + WORD + " FROM herald";
+
+    /** As a mail program looks for a message that it has appended. */
+    private static final String BY_ID = "SEARCH HEADER Message-ID <" + WORD + "@herald.example>";
 
     private static final int SEARCHES = 5;
     private static final double SECOND_MILLIS = 1e3;
@@ -20,7 +28,7 @@ final class SearchAndCreate implements Row {
     }
 
     /** Milliseconds of the first search, while the index is behind, and of later ones; mailboxes created in a second. */
-    private record Found(double first, double search, double create) {}
+    private record Found(double first, double search, double inList, double byId, double create) {}
 
     @Override
     public List<Figure> measure(Stage stage) throws Exception {
@@ -30,6 +38,8 @@ final class SearchAndCreate implements Row {
         return List.of(
                 Figure.of(what + ", right after their delivery", "ms", theirs.first(), ours.first(), Bar.NONE),
                 Figure.of(what + ", later", "ms", theirs.search(), ours.search(), Bar.atMost(ours.search(), 20, "ms")),
+                Figure.of("`SEARCH OR SUBJECT … FROM …`, later", "ms", theirs.inList(), ours.inList(), Bar.NONE),
+                Figure.of("`SEARCH HEADER Message-ID …`, later", "ms", theirs.byId(), ours.byId(), Bar.NONE),
                 Figure.of(
                         stage.scale().created() + " × CREATE",
                         "/s",
@@ -45,19 +55,19 @@ final class SearchAndCreate implements Row {
                 server,
                 account,
                 messages,
-                number -> stage.letters()
-                        .next(
-                                account,
-                                Letters.USUAL_BYTES,
-                                number % RARITY == 0 ? "A " + WORD + " sang." : "Nothing sang."));
+                number -> Letters.signatures(number)
+                        + stage.letters()
+                                .next(
+                                        account,
+                                        Letters.USUAL_BYTES,
+                                        number % RARITY == 0 ? "A " + WORD + " sang." : "Nothing sang."));
         try (Imap session = server.open(account)) {
             Times first = new Times();
-            first.take(() -> search(session, messages / RARITY));
+            first.take(() -> search(session, IN_TEXT, messages / RARITY));
             stage.pass(stage.scale().warmUp());
-            Times search = new Times();
-            for (int round = 0; round < SEARCHES; round++) {
-                search.take(() -> search(session, messages / RARITY));
-            }
+            double inText = median(session, IN_TEXT, messages / RARITY);
+            double inList = median(session, IN_LIST, messages);
+            double byId = median(session, BY_ID, 0);
             Times create = new Times();
             create.take(() -> {
                 for (int number = 0; number < stage.scale().created(); number++) {
@@ -65,18 +75,26 @@ final class SearchAndCreate implements Row {
                 }
             });
             return new Found(
-                    first.median(), search.median(), stage.scale().created() * SECOND_MILLIS / create.median());
+                    first.median(), inText, inList, byId, stage.scale().created() * SECOND_MILLIS / create.median());
         }
     }
 
-    private static void search(Imap session, int expected) throws IOException {
-        List<String> answers = session.command("SEARCH TEXT " + WORD);
+    private static double median(Imap session, String command, int expected) throws IOException {
+        Times times = new Times();
+        for (int round = 0; round < SEARCHES; round++) {
+            times.take(() -> search(session, command, expected));
+        }
+        return times.median();
+    }
+
+    private static void search(Imap session, String command, int expected) throws IOException {
+        List<String> answers = session.command(command);
         int found = answers.stream()
                 .filter(answer -> answer.startsWith("* SEARCH"))
                 .mapToInt(answer -> answer.split(" ").length - 2)
                 .sum();
         if (found != expected) {
-            throw new IOException("the search found " + found + " messages instead of " + expected);
+            throw new IOException(command + " found " + found + " messages instead of " + expected);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.agora.core.mail.objects;
 
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ChangeType;
@@ -12,6 +13,8 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.TimeRange;
+import dev.agora.core.model.Uid;
+import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Portions;
 import dev.agora.core.store.LostPositions;
 import dev.agora.core.store.MailReads;
@@ -27,11 +30,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** An account's objects as of one moment; valid only within {@link MailObjects#read}. Messages that have {@code \Deleted} everywhere are not there. */
 public final class AccountView {
@@ -151,6 +154,21 @@ public final class AccountView {
                 .toList();
     }
 
+    /** Visits messages of a mailbox, in ascending order of UID. */
+    public void emails(MailboxId mailbox, UidSet uids, BiConsumer<Uid, EmailObject> visitor) {
+        messages.emailsInTurns(mailbox, uids, (uid, stored) -> {
+            visitor.accept(uid, email(stored));
+            return true;
+        });
+    }
+
+    /** The name under which the node keeps the indexes of a mailbox that exists. */
+    public MailboxIndexes.Mailbox indexName(MailboxId mailbox) {
+        long validity =
+                reads.mailbox(account.id(), mailbox).orElseThrow().uids().validity();
+        return new MailboxIndexes.Mailbox(reads.epoch(), account.id(), mailbox, validity);
+    }
+
     /** How messages have changed since a position; those that are not there are left out. */
     public List<EmailUpdate> updates(List<EmailId> ids, Position since) {
         return messages.emails(ids).stream().map(email -> update(email, since)).toList();
@@ -186,14 +204,8 @@ public final class AccountView {
 
     /** What lists show of messages, in their order. */
     public List<Optional<EncodedSummary>> summaries(List<EmailObject> emails) {
-        List<byte @Nullable []> rows =
-                messages.summaries(emails.stream().map(EmailObject::id).toList());
-        List<Optional<EncodedSummary>> summaries = new ArrayList<>();
-        for (int index = 0; index < rows.size(); index++) {
-            byte[] before = emails.get(index).source().header();
-            summaries.add(Optional.ofNullable(rows.get(index)).map(row -> new EncodedSummary(row, before)));
-        }
-        return summaries;
+        return messages.summaries(
+                emails, EmailObject::id, email -> email.source().header());
     }
 
     /** Visits the messages of a mailbox, or all, the latest first, until the visitor returns false. */

@@ -37,6 +37,11 @@ public final class FlaggedEmails {
         return uids.values().stream().mapToLong(UidSet::size).sum();
     }
 
+    /** The UIDs of those in one mailbox. */
+    public UidSet in(MailboxId mailbox) {
+        return uids.getOrDefault(mailbox, UidSet.EMPTY);
+    }
+
     /** Reads each of them once, in no particular order. */
     public void forEach(Consumer<EmailObject> visitor) {
         uids.forEach((mailbox, some) -> messages.emailsInTurns(mailbox, some, (_, stored) -> {

@@ -1,5 +1,6 @@
 package dev.agora.core.mail.query;
 
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.mail.objects.EmailUpdate;
 import dev.agora.core.mail.objects.FlaggedEmails;
 import dev.agora.core.mail.objects.MailObjects;
@@ -9,6 +10,7 @@ import dev.agora.core.model.Position;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.FoundEmails;
+import dev.agora.core.search.OpaqueFields;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.search.Words;
 import java.time.Duration;
@@ -29,6 +31,7 @@ public final class EmailQuery {
     private final MailObjects mail;
     private final WordSearch search;
     private final Duration searchWait;
+    private final MailboxIndexes indexes = new MailboxIndexes();
 
     /** Queries over {@code mail}; {@code searchWait} is how long the search index may take to catch up. */
     public EmailQuery(MailObjects mail, WordSearch search, Duration searchWait) {
@@ -55,6 +58,11 @@ public final class EmailQuery {
 
         boolean isLatestFirst() {
             return sort.equals(LATEST_FIRST);
+        }
+
+        /** Whether the order is another one than the stored one, and no message ever changes its place in it. */
+        boolean hasOwnFixedOrder() {
+            return !isByArrival() && sort.stream().noneMatch(EmailSort::isMutable);
         }
 
         /** For an order such as "flagged first, then by arrival": two questions by arrival whose results follow each other. Else empty. */
@@ -115,7 +123,7 @@ public final class EmailQuery {
         return mail.read(account, view -> {
             workspace.release(workspace.used() - usedBefore); // A front end may run this again, on another replica.
             Position state = searched.orElseGet(() -> view.state(ChangeType.EMAIL));
-            return read.apply(new QueryRun(mail, view, state, question, found, workspace));
+            return read.apply(new QueryRun(mail, view, state, question, found, indexes, workspace));
         });
     }
 
@@ -124,7 +132,9 @@ public final class EmailQuery {
         if (condition instanceof EmailFilter.HasHeader header) {
             FoundEmails named = find(account, header.hint());
             Words value = new Words(Words.Field.HEADERS, header.text());
-            return List.of(search.holding(account, value, searchWait).may(), named);
+            return OpaqueFields.include(header.name())
+                    ? List.of(named)
+                    : List.of(search.holding(account, value, searchWait).may(), named);
         }
         return condition.words().stream().map(words -> find(account, words)).toList();
     }

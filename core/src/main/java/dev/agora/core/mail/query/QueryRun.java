@@ -3,6 +3,8 @@ package dev.agora.core.mail.query;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.ReadAhead;
+import dev.agora.core.mail.index.MailboxIndexes;
+import dev.agora.core.mail.index.SortIndex;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.FlaggedEmails;
@@ -19,22 +21,27 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.TimeRange;
+import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Longs;
 import dev.agora.core.runtime.Portions;
 import dev.agora.core.runtime.SortedRows;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.FoundEmails;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One query over one moment of an account. The latest or oldest of a mailbox are read as they are stored, and cost what is shown. Words, dates of arrival and system flags
- * narrow down the messages that are looked at; other conditions and orders look at each of those. Valid only within {@link EmailQuery#run}.
+ * narrow down the messages that are looked at; other conditions look at each of those. So do other orders, until the node has a {@link SortIndex} for them. Valid only within {@link EmailQuery#run}.
  */
 public final class QueryRun {
 
@@ -55,6 +62,7 @@ public final class QueryRun {
     /** The hits of the words that the filter demands in any case. */
     private final List<FoundEmails> demanded;
 
+    private final MailboxIndexes indexes;
     private final Workspace workspace;
     private final ThreadFlags threads;
     private final Turns turns = new Turns();
@@ -76,7 +84,9 @@ public final class QueryRun {
             Position state,
             Question question,
             Map<EmailFilter, List<FoundEmails>> found,
+            MailboxIndexes indexes,
             Workspace workspace) {
+        this.indexes = indexes;
         this.mail = mail;
         this.view = view;
         this.bytes = mail.bytes(List.of());
@@ -117,7 +127,8 @@ public final class QueryRun {
         if (halves.isEmpty()) {
             gather(results, listed);
         }
-        halves.forEach(half -> new QueryRun(mail, view, state, half, found, workspace).gather(results, listed));
+        halves.forEach(
+                half -> new QueryRun(mail, view, state, half, found, indexes, workspace).gather(results, listed));
         return results.found(state);
     }
 
@@ -160,6 +171,8 @@ public final class QueryRun {
             sorted(results, visitor -> visitAll(flagged()::forEach, visitor));
         } else if (question.isByArrival() && scope.isExact() && !scope.hasFlags()) {
             stored(results);
+        } else if (isWorthAnIndex()) {
+            indexed(results, scope.mailbox().orElseThrow(), listed);
         } else {
             flaggedThreads(results, listed)
                     .ifPresentOrElse(
@@ -172,6 +185,13 @@ public final class QueryRun {
     private boolean isQuickerToSort(FlaggedEmails some, Gathering results, long listed) {
         double needed = question.isByArrival() ? Math.min(results.needed(), listed) : listed;
         return some.count() <= Math.min(MOST_SORTED, Math.sqrt(needed * listed));
+    }
+
+    private boolean isWorthAnIndex() {
+        return question.hasOwnFixedOrder()
+                && scope.isCounted()
+                && scope.mailbox().flatMap(view::mailbox).isPresent()
+                && flagged().count() >= MailboxIndexes.FEWEST_MESSAGES;
     }
 
     private FlaggedEmails flagged() {
@@ -204,6 +224,49 @@ public final class QueryRun {
             results.add(email.value(), thread.value());
             return results.wantsMore();
         });
+    }
+
+    /** Brings the mailbox's index of this order up to date, and then reads only the messages that are wanted. */
+    private void indexed(Gathering results, MailboxId mailbox, long listed) {
+        UidSet wanted = flagged().in(mailbox);
+        MailboxIndexes.Mailbox name = view.indexName(mailbox);
+        SortIndex order = indexes.order(name, question.sort()).update(wanted, uids -> sort(mailbox, uids), workspace);
+        if (wanted.size() > listed / 2) { // An index of fewer would push out that of the whole.
+            indexes.keep(name, question.sort(), order);
+        }
+        Portions<Long> portions = new Portions<>(Math.clamp(results.needed(), 1, EmailObject.PORTION), uids -> {
+            turns.next();
+            Map<Long, EmailObject> read = new HashMap<>();
+            UidSet some = UidSet.of(uids.stream().mapToLong(Long::longValue).toArray());
+            view.emails(mailbox, some, (uid, email) -> read.put(uid.value(), email));
+            uids.stream()
+                    .flatMap(uid -> Stream.ofNullable(read.get(uid)))
+                    .forEach(email ->
+                            results.add(email.id().value(), email.thread().value()));
+            return results.wantsMore();
+        });
+        var _ = order.uids().allMatch(portions::add);
+        portions.flush();
+    }
+
+    /** See {@link SortIndex.Sorter}. */
+    private int[] sort(MailboxId mailbox, UidSet uids) {
+        EmailOrder order = new EmailOrder(question.sort(), _ -> summary(), threads);
+        SortedRows rows = new SortedRows(workspace);
+        Longs read = new Longs(workspace);
+        visitAll(
+                each -> view.emails(mailbox, uids, (uid, email) -> {
+                    read.add(uid.value());
+                    each.accept(email);
+                }),
+                email -> {
+                    order.addKeys(rows, email);
+                    rows.end(email.id().value());
+                    return true;
+                });
+        int[] sorted = rows.order();
+        Arrays.setAll(sorted, at -> (int) read.get(sorted[at]));
+        return sorted;
     }
 
     /** Takes candidates that come in the order of {@link #walk}. */
@@ -275,7 +338,6 @@ public final class QueryRun {
 
     /** Of the message that is being visited; those of its portion are read with it. */
     private Optional<EncodedSummary> summary() {
-
         return summaries.get(place);
     }
 
@@ -309,7 +371,7 @@ public final class QueryRun {
 
     private boolean hasHeader(EmailFilter.HasHeader wanted) {
         MessageRead read = summary()
-                .flatMap(EncodedSummary::header)
+                .flatMap(stored -> stored.fields(List.of(wanted.name())))
                 .<MessageRead>map(header -> new MessageRead.Found(header, false))
                 .orElseGet(() -> bytes.get(place));
         if (read instanceof MessageRead.Unavailable(String reason)) {

@@ -1,8 +1,8 @@
 package dev.agora.core.wire.imap;
 
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.runtime.Places;
 import dev.agora.core.runtime.Room;
-import dev.agora.core.wire.imap.index.MailboxIndexes;
 
 /**
  * The state that all connections of a server share.

@@ -46,6 +46,7 @@ final class NarrowedQueryTest {
 
     private final Random random = new Random(1);
     private SingleNodeMail node;
+    private EmailQuery query;
     private MailboxId inbox;
 
     @BeforeEach
@@ -54,6 +55,7 @@ final class NarrowedQueryTest {
         node.useLatestFormat();
         node.write(new Command.CreateAccount("anna@example.org", "hash"));
         inbox = node.inbox(ANNA).id();
+        query = new EmailQuery(node.objects, node.search, Duration.ZERO);
     }
 
     @AfterEach
@@ -148,6 +150,34 @@ final class NarrowedQueryTest {
         assertThat(node.counted.takeRows()).isLessThan(4000);
     }
 
+    @Test
+    void keepsAnOrderRightWhileTheMailboxChanges() {
+        IntStream.range(0, 300).forEach(this::append);
+        for (int round = 0; round < 60; round++) {
+            append(random.nextInt(1000));
+            flag(inbox, UidSet.of(random.nextLong(1, 300)), round % 2 == 0 ? Flags.DELETED : Flags.SEEN);
+            EmailSort.Property key = round % 4 == 0 ? EmailSort.Property.SENT_AT : EmailSort.Property.SUBJECT;
+            EmailFilter filter = new And(List.of(new InMailbox(inbox), round % 3 == 0 ? UNSEEN : new And(List.of())));
+            EmailQuery.Question question =
+                    new EmailQuery.Question(filter, List.of(new EmailSort(key, "", false)), round % 5 == 0);
+
+            assertThat(firstOf(question, 400)).isEqualTo(sorted(question, 400).toList());
+        }
+    }
+
+    @Test
+    void readsLittleToSortAMailboxAgain() {
+        node.fill(ANNA, 4000, number -> "Subject: n" + number + "\r\n\r\n");
+        EmailQuery.Question bySubject = new EmailQuery.Question(
+                new InMailbox(inbox), List.of(new EmailSort(EmailSort.Property.SUBJECT, "", true)), false);
+        assertThat(firstOf(bySubject, 2)).containsExactly(1L, 2L);
+        node.fill(ANNA, 1, _ -> "Subject: a\r\n\r\n");
+        node.counted.takeRows();
+
+        assertThat(firstOf(bySubject, 2)).containsExactly(4001L, 1L);
+        assertThat(node.counted.takeRows()).isLessThan(1000);
+    }
+
     private long rowsToFind(int total, EmailFilter... conditions) {
         node.counted.takeRows();
         assertThat(run(new EmailQuery.Question(new And(List.of(conditions)), List.of(), false), 30)
@@ -207,8 +237,7 @@ final class NarrowedQueryTest {
     }
 
     private <T> T read(EmailQuery.Question question, Function<QueryRun, T> reading) {
-        return new EmailQuery(node.objects, node.search, Duration.ZERO)
-                .run(ANNA, question, new Workspace(Allowance.UNBOUNDED), reading)
+        return query.run(ANNA, question, new Workspace(Allowance.UNBOUNDED), reading)
                 .orElseThrow();
     }
 

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A SORT or a FETCH of all flags that is repeated, by any session, says what reading each message would say, and reads little. */
+/** A SORT, a THREAD or a FETCH of all flags that is repeated, by any session, says what reading each message would say, and reads little. */
 class RepeatedListsTest extends OneImapNode {
     private static final int MESSAGES = 900;
 
@@ -59,6 +59,19 @@ class RepeatedListsTest extends OneImapNode {
         assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 3);
         assertThat(answer).contains("* SORT 2 3 901 4 5 ", "* SORT 1 2 900 3 4 ");
         assertThat(session("UID SORT (REVERSE SUBJECT) UTF-8 ALL")).contains(" 5 4 3 901 2\r\n");
+    }
+
+    @Test
+    void threadsANewMessageWithoutReadingTheOthers() throws IOException {
+        node.fill(account, 1, _ -> "Message-ID: <old@x>\r\n\r\n");
+        session("THREAD REFERENCES UTF-8 NOT 5\r\nd STORE 1 FLAGS \\Deleted\r\ne EXPUNGE");
+        node.fill(account, 2, index -> index == 0 ? "Subject: Re: n0003\r\n\r\n" : "References: <old@x>\r\n\r\n");
+        var _ = node.counted.takeRows();
+
+        String answer = session("UID THREAD REFERENCES UTF-8 ALL\r\nd THREAD ORDEREDSUBJECT UTF-8 1:2,901");
+
+        assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
+        assertThat(answer).contains("* THREAD (2)(3 902)(4)(5)(6)", "(900)(901 903)\r\n", "* THREAD (1)(2 901)\r\n");
     }
 
     @Test

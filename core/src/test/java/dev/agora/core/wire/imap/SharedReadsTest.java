@@ -114,8 +114,20 @@ class SharedReadsTest extends OneImapNode {
         try (Socket socket = select()) {
             appendLarge(socket, "X-Filter: " + "f".repeat(17_000) + "\r\nList-Id: news\r\n");
 
-            assertThat(ask(socket, "d FETCH 1001 BODY.PEEK[HEADER.FIELDS (List-Id)]", "d OK"))
-                    .contains("List-Id: news");
+            assertThat(ask(socket, "d FETCH 1001 BODY.PEEK[HEADER.FIELDS (X-Filter List-Id)]", "d OK"))
+                    .contains("fff\r\nList-Id: news");
+        }
+    }
+
+    @Test
+    void readsNoMessageForTheFieldsOfAList() throws IOException {
+        try (Socket socket = select()) {
+            var _ = node.counted.takeRows();
+
+            ask(socket, "c FETCH 1:* BODY.PEEK[HEADER.FIELDS (From Subject List-Id)]", "c OK");
+
+            // The UID, the row and the summary of each.
+            assertThat(node.counted.takeRows()).isBetween(3L * MESSAGES, 3L * MESSAGES + 20);
         }
     }
 

@@ -86,6 +86,13 @@ final class SharedReadsTest extends OnJmapNode {
     }
 
     @Test
+    void findsAPartOfASignatureWhichTheIndexLacks() throws IOException {
+        node.append("DKIM-Signature: b=K1nQzPj0xW7v+Lm3Tq9/Yb5Rc8Hd2Gs6Fe4A=\r\n\r\n");
+
+        assertThat(query("{'header':['DKIM-Signature','0xW7v']}")).containsExactly("e501");
+    }
+
+    @Test
     void readsNoFileForTheHeaderOfALargeMessage() throws IOException {
         node.append("List-Id: news\r\nSubject: rain\r\n\r\n" + "b".repeat(Body.MOST_INLINE_BYTES));
         assertThat(query("{'header':['List-Id']}")).as("the index has read it").containsExactly("e501");

@@ -19,15 +19,6 @@ public record Section(List<Integer> part, Text text, List<String> fields) {
         fields = List.copyOf(fields);
     }
 
-    /** Whether it lies within the header of the message itself. */
-    public boolean isInHeader() {
-        return part.isEmpty()
-                && switch (text) {
-                    case HEADER, HEADER_FIELDS, HEADER_FIELDS_NOT -> true;
-                    case ALL, TEXT, MIME -> false;
-                };
-    }
-
     /** The piece of a part that a section names. */
     public enum Text {
         /** Everything: header and body of the message, the body of a part. */

@@ -62,9 +62,11 @@ public final class MessageContent {
         return bytes;
     }
 
-    /** The fields of its header. */
-    HeaderBlock headerBlock() {
-        return HeaderBlock.of(beginning());
+    /** A header that has all its fields of these names. */
+    HeaderBlock fields(List<String> names) {
+        return HeaderBlock.of(Optional.ofNullable(summary)
+                .flatMap(stored -> stored.fields(names))
+                .orElseGet(this::message));
     }
 
     /** The message at least up to its body. */
@@ -80,7 +82,9 @@ public final class MessageContent {
     /** Its envelope. */
     public Envelope envelope() {
         if (envelope == null) {
-            envelope = summary != null && summary.isWhole() ? summary.envelope() : Envelope.of(headerBlock());
+            envelope = summary != null && summary.isWhole()
+                    ? summary.envelope()
+                    : Envelope.of(HeaderBlock.of(beginning()));
         }
         return envelope;
     }
@@ -105,7 +109,8 @@ public final class MessageContent {
         if (section.part().isEmpty()) {
             return switch (section.text()) {
                 case ALL -> Optional.of(Slice.of(message()));
-                case HEADER_FIELDS, HEADER_FIELDS_NOT -> Optional.of(fields(headerBlock(), section));
+                case HEADER_FIELDS -> Optional.of(select(fields(section.fields()), section));
+                case HEADER_FIELDS_NOT -> Optional.of(select(HeaderBlock.of(beginning()), section));
                 case HEADER -> Optional.of(new MimePart(beginning(), structure()).header());
                 case TEXT, MIME -> ofMessage(structure(), section);
             };
@@ -125,11 +130,11 @@ public final class MessageContent {
             case ALL, MIME -> Optional.empty();
             case HEADER -> Optional.of(part.header());
             case TEXT -> Optional.of(part.body());
-            case HEADER_FIELDS, HEADER_FIELDS_NOT -> Optional.of(fields(part.headerBlock(), section));
+            case HEADER_FIELDS, HEADER_FIELDS_NOT -> Optional.of(select(part.headerBlock(), section));
         };
     }
 
-    private static Slice fields(HeaderBlock header, Section section) {
+    private static Slice select(HeaderBlock header, Section section) {
         boolean areWanted = section.text() == Section.Text.HEADER_FIELDS;
         if (section.fields().size() > FEW_NAMES) {
             Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);

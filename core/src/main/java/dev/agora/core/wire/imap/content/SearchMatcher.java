@@ -62,7 +62,11 @@ public final class SearchMatcher {
             case SearchKey.Uids(SequenceSet set) -> contains(set, row.uid().value(), context.largestUid());
             case SearchKey.SavedResult saved -> context.isSaved().test(row.uid());
             case SearchKey.Date date -> matchesDate(date, candidate);
-            case SearchKey.Header header -> candidate.text().hasHeader(header.field(), wanted(header.text()));
+            case SearchKey.Header header ->
+                holds(
+                        hitsOfKeys.computeIfAbsent(header, _ -> HeaderHits.of(header, context.hits())),
+                        candidate,
+                        read -> read.hasHeader(header.field(), wanted(header.text())));
             case SearchKey.Body body ->
                 holds(
                         hits(body, Words.Field.BODY, body.text()),

@@ -50,7 +50,7 @@ final class SearchText {
     }
 
     private boolean isWritten(String field, String wanted) {
-        HeaderBlock header = content.headerBlock();
+        HeaderBlock header = content.fields(List.of(field));
         return Turns.whole(() -> header.values(field, MOST_FIELDS).stream().anyMatch(value -> holds(value, wanted)));
     }
 
@@ -67,7 +67,12 @@ final class SearchText {
         if (!addresses.isEmpty() && LinearText.contains(line(shown), wanted)) {
             return true;
         }
-        return (wanted.isEmpty() || MARKS.matcher(wanted).find()) && isWritten(field, wanted);
+        return needsWrittenAddresses(wanted) && isWritten(field, wanted);
+    }
+
+    /** Whether a text may be in a field of addresses although the envelope lacks it. */
+    static boolean needsWrittenAddresses(String text) {
+        return text.isEmpty() || MARKS.matcher(text).find();
     }
 
     private static String shown(Address address) {

@@ -2,29 +2,20 @@ package dev.agora.core.wire.imap.content;
 
 import static dev.agora.core.wire.imap.content.ThreadTree.NONE;
 
-import dev.agora.core.model.Sha256;
+import dev.agora.core.mail.index.ThreadIndex;
 import dev.agora.core.runtime.Longs;
-import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.SortedRows;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.wire.imap.command.ThreadAlgorithm;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Finds which messages belong together (RFC 5256 §3). It keeps about 100 octets of a message: message-ids and subjects are only compared for equality, so
- * fingerprints of 64 bits stand for them. Among a million, two different ones are equal in one of 30 million commands. Confined to one command.
+ * Finds which messages belong together (RFC 5256 §3), by their {@link Fingerprints}. It keeps about 100 octets of a message. Confined to one command.
  */
 public final class Threading {
-    private static final long NO_SUBJECT = 0;
-
     private final ThreadAlgorithm algorithm;
     private final Workspace workspace;
-    private final MessageDigest digest = Sha256.begin();
-    private final byte[] salt;
     private final ThreadTree tree;
     private final NodeIndex byId;
 
@@ -36,11 +27,10 @@ public final class Threading {
 
     private final BitSet replies = new BitSet();
 
-    /** No messages yet. Fingerprints depend on {@code random}, so that no sender can choose ids that crowd in the hash table. */
-    public Threading(ThreadAlgorithm algorithm, Workspace workspace, RandomSource random) {
+    /** No messages yet. */
+    public Threading(ThreadAlgorithm algorithm, Workspace workspace) {
         this.algorithm = algorithm;
         this.workspace = workspace;
-        this.salt = random.bytes(Long.BYTES);
         this.tree = new ThreadTree(workspace);
         this.byId = new NodeIndex(workspace);
         this.dates = new SortedRows(workspace);
@@ -48,20 +38,20 @@ public final class Threading {
     }
 
     /** Takes the next message of the mailbox, by its number or UID. @throws NoRoomException when the workspace is full */
-    public void add(long number, SortFields fields) {
+    public void add(long number, ThreadIndex.Entry message) {
         int node = switch (algorithm) {
             case ORDEREDSUBJECT -> tree.add();
-            case REFERENCES -> link(fields);
+            case REFERENCES -> link(message);
         };
         tree.fill(node, number);
-        dates.number(fields.sent().toEpochMilli(), false);
+        dates.number(message.sentMillis(), false);
         // The number decides between equal dates, and the lower half of the word is the node.
         dates.end(((number + Integer.MIN_VALUE) << Integer.SIZE) | node);
         while (subjects.size() <= node) {
-            subjects.add(NO_SUBJECT);
+            subjects.add(Fingerprints.NONE);
         }
-        subjects.set(node, fields.subject().isEmpty() ? NO_SUBJECT : print(fields.subject()));
-        replies.set(node, fields.isReply());
+        subjects.set(node, message.subject());
+        replies.set(node, message.isReply());
     }
 
     /** The threads, the oldest first; to be called once. @throws NoRoomException when the workspace is full */
@@ -82,12 +72,6 @@ public final class Threading {
         return tree;
     }
 
-    private long print(String text) {
-        digest.update(salt);
-        return ByteBuffer.wrap(digest.digest(text.getBytes(StandardCharsets.UTF_8)))
-                .getLong();
-    }
-
     private void gatherBySubject(int[] messages) {
         NodeIndex roots = new NodeIndex(workspace);
         for (int message : messages) {
@@ -100,24 +84,23 @@ public final class Threading {
     }
 
     /** Step 1: the chain of references, then the message under the last of them. */
-    private int link(SortFields fields) {
+    private int link(ThreadIndex.Entry message) {
         int above = NONE;
-        for (String reference : fields.references()) {
+        for (long reference : message.references()) {
             int node = nodeOf(reference);
             if (tree.parent(node) == NONE && !tree.mayBeAtOrAbove(node, above)) {
                 tree.move(node, above);
             }
             above = node;
         }
-        int named = fields.messageId().isEmpty() ? tree.add() : nodeOf(fields.messageId());
+        int named = message.id() == Fingerprints.NONE ? tree.add() : nodeOf(message.id());
         int own = tree.isMissing(named) ? named : tree.add();
         // What the message says itself is truer than what others said of it, also when it names nothing above it.
         tree.move(own, tree.mayBeAtOrAbove(own, above) ? NONE : above);
         return own;
     }
 
-    private int nodeOf(String messageId) {
-        long print = print(messageId);
+    private int nodeOf(long print) {
         int node = byId.get(print);
         if (node == NONE) {
             node = tree.add();
@@ -131,7 +114,7 @@ public final class Threading {
         NodeIndex bySubject = new NodeIndex(workspace);
         for (int root = tree.firstChild(NONE); root != NONE; root = tree.nextSibling(root)) {
             int known = bySubject.get(subject(root));
-            if (subject(root) != NO_SUBJECT && (known == NONE || isBetter(root, known))) {
+            if (subject(root) != Fingerprints.NONE && (known == NONE || isBetter(root, known))) {
                 bySubject.put(subject(root), root);
             }
         }

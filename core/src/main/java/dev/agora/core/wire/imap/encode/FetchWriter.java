@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.encode;
 
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mime.EncodedSummary;
+import dev.agora.core.mime.ListedFields;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.Uid;
@@ -39,6 +40,8 @@ public final class FetchWriter {
         ROW,
         /** Its summary; its bytes only when that is not whole. */
         SUMMARY,
+        /** Its summary; its bytes only when that lacks the {@link ListedFields}. */
+        LISTED_FIELDS,
         /** Its summary; its bytes only when that lacks the header. */
         HEADER,
         /** Its bytes. */
@@ -49,6 +52,7 @@ public final class FetchWriter {
             return switch (this) {
                 case ROW -> true;
                 case SUMMARY -> summary.isWhole();
+                case LISTED_FIELDS -> summary.hasListedFields();
                 case HEADER -> summary.hasHeader();
                 case MESSAGE -> false;
             };
@@ -57,7 +61,7 @@ public final class FetchWriter {
 
     /** Whether an item is sent as a literal. */
     public static boolean isSection(FetchItem item) {
-        return need(item).compareTo(Need.HEADER) >= 0;
+        return need(item).compareTo(Need.SUMMARY) > 0;
     }
 
     /** What all of the items need. */
@@ -79,8 +83,16 @@ public final class FetchWriter {
                     case RFC822, RFC822_TEXT -> Need.MESSAGE;
                 };
             case FetchItem.BinarySize size -> Need.SUMMARY;
-            case FetchItem.Body body -> body.section().isInHeader() ? Need.HEADER : Need.MESSAGE;
+            case FetchItem.Body body -> body.section().part().isEmpty() ? need(body.section()) : Need.MESSAGE;
             case FetchItem.Binary binary -> Need.MESSAGE;
+        };
+    }
+
+    private static Need need(Section ofMessage) {
+        return switch (ofMessage.text()) {
+            case HEADER_FIELDS -> ListedFields.include(ofMessage.fields()) ? Need.LISTED_FIELDS : Need.HEADER;
+            case HEADER, HEADER_FIELDS_NOT -> Need.HEADER;
+            case ALL, TEXT, MIME -> Need.MESSAGE;
         };
     }
 
@@ -101,7 +113,10 @@ public final class FetchWriter {
                 isComplete = false;
                 continue;
             }
-            out.raw(isFirst ? "* " + sequence + " FETCH (" : " ");
+            if (isFirst) {
+                out.raw("* ").number(sequence);
+            }
+            out.raw(isFirst ? " FETCH (" : " ");
             isFirst = false;
             switch (item) {
                 case Simple simple -> simple(simple, row, isRecent, content);
@@ -137,7 +152,7 @@ public final class FetchWriter {
     }
 
     private void simple(Simple item, MessageRow row, boolean isRecent, Optional<MessageContent> content) {
-        out.raw(item.word() + " ");
+        out.raw(item.word()).raw(" ");
         switch (item) {
             case UID -> out.number(row.uid().value());
             case FLAGS -> flags(String.join(" ", row.flags()), isRecent);
@@ -193,7 +208,7 @@ public final class FetchWriter {
     }
 
     private static String path(List<Integer> part) {
-        return part.stream().map(String::valueOf).collect(Collectors.joining("."));
+        return part.isEmpty() ? "" : part.stream().map(String::valueOf).collect(Collectors.joining("."));
     }
 
     private static String word(Section.Text text) {

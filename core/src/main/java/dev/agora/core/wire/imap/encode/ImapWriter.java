@@ -88,22 +88,32 @@ public final class ImapWriter {
 
     /** Words of the protocol, as they are; each character an octet. */
     public ImapWriter raw(String words) {
-        return octets(words.getBytes(StandardCharsets.ISO_8859_1));
+        int length = words.length();
+        makeRoom(length);
+        // Most words have a few letters, and an array of their own would cost more than this loop.
+        for (int at = 0; at < length; at++) {
+            char letter = words.charAt(at);
+            current[filled + at] = (byte) (letter <= 0xFF ? letter : '?');
+        }
+        return added(length);
     }
 
-    private ImapWriter octets(byte[] octets) {
-        append(octets, 0, octets.length);
-        return passedOnWhenLarge();
+    private ImapWriter octets(byte[] octets, int from, int to) {
+        makeRoom(to - from);
+        System.arraycopy(octets, from, current, filled, to - from);
+        return added(to - from);
     }
 
-    private void append(byte[] octets, int from, int to) {
-        int count = to - from;
+    private void makeRoom(int count) {
         if (count > current.length - filled) {
             current = Arrays.copyOf(current, Math.max(filled + count, Math.max(FIRST_BYTES, 2 * filled)));
         }
-        System.arraycopy(octets, from, current, filled, count);
+    }
+
+    private ImapWriter added(int count) {
         filled += count;
         size += count;
+        return passedOnWhenLarge();
     }
 
     /** One command may multiply what it asks for, so an answer is never whole in memory. */
@@ -167,13 +177,12 @@ public final class ImapWriter {
         int written = 0;
         for (int at = 0; at < octets.length; at++) {
             if (octets[at] == '"' || octets[at] == '\\') {
-                append(octets, written, at);
+                octets(octets, written, at);
                 written = at;
                 raw("\\");
             }
         }
-        append(octets, written, octets.length);
-        return raw("\"");
+        return octets(octets, written, octets.length).raw("\"");
     }
 
     private boolean isQuotable(byte[] octets) {
@@ -219,7 +228,7 @@ public final class ImapWriter {
     private ImapWriter literal(Slice octets, boolean mayHoldNul) {
         raw("{" + octets.size() + "}\r\n");
         if (octets.size() < SMALLEST_VIEW) {
-            octets(piece(octets, 0, mayHoldNul));
+            octets(piece(octets, 0, mayHoldNul), 0, octets.size());
         } else if (octets.isInMemory() && (mayHoldNul || !holdsNul(octets.view()))) {
             cut();
             done.add(octets.view());

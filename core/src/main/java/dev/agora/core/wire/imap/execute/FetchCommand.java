@@ -83,11 +83,13 @@ final class FetchCommand {
 
     private void markAndTell(UidSet portion) {
         UidSet marked = setsSeen ? markSeen(portion) : UidSet.EMPTY;
+        MessageTelling.Plan asked = telling.plan(fetch.items());
+        MessageTelling.Plan newlySeen = setsSeen ? telling.plan(itemsWithFlags()) : asked;
         UidSet.Builder sent = new UidSet.Builder();
         try {
             mailbox.withContents(portion, message -> {
                 boolean isMarked = marked.contains(message.row().uid());
-                if (isChanged(message.row()) && tell(message, isMarked && setsSeen) && isMarked) {
+                if (isChanged(message.row()) && telling.tell(message, isMarked ? newlySeen : asked) && isMarked) {
                     sent.add(message.row().uid().value());
                 }
             });
@@ -126,14 +128,12 @@ final class FetchCommand {
         return row.modSeq().isAfter(since);
     }
 
-    private boolean tell(LazyMessage message, boolean isNewlySeen) {
+    private List<FetchItem> itemsWithFlags() {
         List<FetchItem> items = new ArrayList<>(fetch.items());
-        if (isNewlySeen) {
-            mailbox.updates().flagItems(false, false).stream()
-                    .filter(item -> !fetch.items().contains(item))
-                    .forEach(items::add);
-        }
-        return telling.tell(message, items);
+        mailbox.updates().flagItems(false, false).stream()
+                .filter(item -> !fetch.items().contains(item))
+                .forEach(items::add);
+        return items;
     }
 
     /** Those that CHANGEDSINCE lets through. */

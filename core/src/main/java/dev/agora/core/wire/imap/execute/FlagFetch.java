@@ -1,12 +1,12 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.mail.index.FlagIndex;
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.encode.FetchWriter;
-import dev.agora.core.wire.imap.index.FlagIndex;
-import dev.agora.core.wire.imap.index.MailboxIndexes;
 import java.util.List;
 import java.util.Set;
 

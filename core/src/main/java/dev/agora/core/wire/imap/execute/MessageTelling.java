@@ -27,8 +27,11 @@ final class MessageTelling {
         this.mailbox = mailbox;
     }
 
-    /** Tells items of one message; to a client that knows MODSEQ flags with theirs (RFC 7162 §3.2). False when its content cannot be had or decoded. */
-    boolean tell(LazyMessage message, List<FetchItem> wanted) {
+    /** What is told of each message, in that order, and what that needs. */
+    record Plan(List<FetchItem> items, FetchWriter.Need need) {}
+
+    /** Plans once for all messages. A client that knows MODSEQ gets it with the flags (RFC 7162 §3.2). */
+    Plan plan(List<FetchItem> wanted) {
         List<FetchItem> items = new ArrayList<>(wanted);
         if (client.enabled.isCondstore
                 && items.contains(FetchItem.Simple.FLAGS)
@@ -37,19 +40,24 @@ final class MessageTelling {
         }
         // Programs upon Python's imaplib look for UID and flags before the first literal.
         items.sort(Comparator.comparing(FetchWriter::isSection));
-        FetchWriter.Need need = FetchWriter.need(items);
-        Optional<MessageContent> content = content(message, need);
-        if (content.isEmpty() && need != FetchWriter.Need.ROW) {
+        return new Plan(items, FetchWriter.need(items));
+    }
+
+    /** Tells of one message. False when its content cannot be had or decoded. */
+    boolean tell(LazyMessage message, Plan plan) {
+        Optional<MessageContent> content = content(message, plan.need);
+        if (content.isEmpty() && plan.need != FetchWriter.Need.ROW) {
             return false;
         }
-        if (items.stream()
-                .anyMatch(item -> item instanceof FetchItem.Binary binary
-                        && item.setsSeen()
-                        && !content.orElseThrow().isDecodable(binary.part()))) {
+        if (plan.need == FetchWriter.Need.MESSAGE
+                && plan.items.stream()
+                        .anyMatch(item -> item instanceof FetchItem.Binary binary
+                                && item.setsSeen()
+                                && !content.orElseThrow().isDecodable(binary.part()))) {
             isComplete = false;
             return false;
         }
-        isComplete &= mailbox.updates().fetch(message.row(), items, content);
+        isComplete &= mailbox.updates().fetch(message.row(), plan.items, content);
         return true;
     }
 

@@ -8,6 +8,7 @@ import dev.agora.core.model.UidSet;
 import dev.agora.core.search.TextHits;
 import dev.agora.core.search.Words;
 import dev.agora.core.wire.imap.command.SearchKey;
+import dev.agora.core.wire.imap.content.HeaderHits;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -44,10 +45,9 @@ final class SearchNarrowing {
             case SearchKey.SavedResult _ -> exactly(mailbox.saved().and(among));
             case SearchKey.ModSeq(long least) -> atMost(mayWalk() ? mailbox.changedAmong(among, least - 1) : among);
             case SearchKey.Date date when date.of() == SearchKey.Date.Of.INTERNAL -> ofReceived(range(date), among);
-            case SearchKey.Header header ->
-                atMost(ofText(Words.Field.HEADERS, header.text(), among).may());
-            case SearchKey.Body body -> ofText(Words.Field.BODY, body.text(), among);
-            case SearchKey.Text text -> ofText(Words.Field.TEXT, text.text(), among);
+            case SearchKey.Header header -> ofText(HeaderHits.of(header, hints::of), among);
+            case SearchKey.Body body -> ofText(hints.of(new Words(Words.Field.BODY, body.text())), among);
+            case SearchKey.Text text -> ofText(hints.of(new Words(Words.Field.TEXT, text.text())), among);
             case SearchKey.Flag _,
                     SearchKey.Date _,
                     SearchKey.Larger _,
@@ -95,8 +95,7 @@ final class SearchNarrowing {
         };
     }
 
-    private SearchScope ofText(Words.Field field, String text, UidSet among) {
-        TextHits hits = hints.of(new Words(field, text));
+    private SearchScope ofText(TextHits hits, UidSet among) {
         UidSet may = mailbox.withEmails(hits.may()).and(among);
         return hits.open().isEmpty() ? exactly(may) : atMost(may);
     }

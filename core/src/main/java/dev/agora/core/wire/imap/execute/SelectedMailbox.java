@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.TimeRange;
@@ -15,7 +16,6 @@ import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.MessageSet;
 import dev.agora.core.wire.imap.command.SequenceSet;
 import dev.agora.core.wire.imap.content.MessageContent;
-import dev.agora.core.wire.imap.index.MailboxIndexes;
 import java.lang.ref.SoftReference;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,6 +1,9 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mail.index.MailboxIndexes;
+import dev.agora.core.mail.index.SortIndex;
+import dev.agora.core.mail.index.ThreadIndex;
 import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.MessageBytes;
@@ -11,17 +14,17 @@ import dev.agora.core.runtime.SortedRows;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.command.SortKey;
+import dev.agora.core.wire.imap.content.Fingerprints;
 import dev.agora.core.wire.imap.content.SortFields;
 import dev.agora.core.wire.imap.content.Threading;
 import dev.agora.core.wire.imap.encode.MailboxWriter;
-import dev.agora.core.wire.imap.index.MailboxIndexes;
-import dev.agora.core.wire.imap.index.SortIndex;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** SORT and THREAD (RFC 5256). */
@@ -42,7 +45,6 @@ final class SortCommand {
     }
 
     void sort(ImapCommand.Sort sort) {
-
         Optional<UidSet> found = messages.find(sort.tag(), sort.key());
         if (found.isPresent()) {
             // A key that is named again decides nothing.
@@ -86,20 +88,35 @@ final class SortCommand {
     void threads(ImapCommand.Threads threads) {
         Optional<UidSet> found = messages.find(threads.tag(), threads.key());
         if (found.isPresent()) {
-            Threading threading = new Threading(
-                    threads.algorithm(),
-                    client.workspace(),
-                    client.services.sources().random());
-            mailbox.withContents(
-                    found.get(),
-                    message -> threading.add(
-                            number(message.row().uid(), threads.uid()),
-                            SortFields.of(
-                                    message.summary().get().orElse(NOTHING),
-                                    message.row().internalDate())));
+            Threading threading = new Threading(threads.algorithm(), client.workspace());
+            visit(found.get(), message -> threading.add(number(message.uid(), threads.uid()), message));
             writer.threads(threading.threads());
             messages.ok(threads.tag(), "THREAD");
         }
+    }
+
+    /** Reads only the messages that the mailbox's index lacks. */
+    private void visit(UidSet found, Consumer<ThreadIndex.Entry> visitor) {
+        MailboxIndexes.Mailbox name = mailbox.indexName();
+        ThreadIndex known = client.indexes
+                .threads(name)
+                .orElseGet(
+                        () -> new ThreadIndex(client.services.sources().random().nextLong()));
+        Fingerprints prints = new Fingerprints(known.salt());
+        known.visit(
+                        found,
+                        (uids, each) -> mailbox.withContents(
+                                uids,
+                                message -> each.accept(prints.of(message.row().uid(), fields(message)))),
+                        client.workspace(),
+                        visitor)
+                .filter(_ -> mailbox.isWorthAnIndex(found))
+                .ifPresent(index -> client.indexes.keep(name, index));
+    }
+
+    private static SortFields fields(LazyMessage message) {
+        return SortFields.of(
+                message.summary().get().orElse(NOTHING), message.row().internalDate());
     }
 
     private long number(Uid uid, boolean byUid) {

@@ -32,11 +32,11 @@ final class TextHints {
         this.account = account;
     }
 
-    /** Those that have a text in the headers, the parts, or anywhere. Nothing is known when the answer has no room in memory. */
+    /** Those that have a text in a field of the index. Nothing is known when the answer has no room in memory. */
     TextHits of(Words text) {
         return known.computeIfAbsent(text, asked -> {
             turns.next();
-            boolean isCheap = asked.field() == Words.Field.HEADERS;
+            boolean isCheap = asked.field() != Words.Field.BODY && asked.field() != Words.Field.TEXT;
             TextHits hits = search.holding(account, asked, isCheap ? HEADER_WAIT : MESSAGE_WAIT);
             return workspace.tryTake(hits.may().heapOctets() + hits.open().heapOctets()) ? hits : TextHits.UNKNOWN;
         });

@@ -202,7 +202,8 @@ final class Updates {
         List<FetchItem> items = client.news.itemsOfArrivals();
         if (!items.isEmpty()) {
             MessageTelling telling = new MessageTelling(client, mailbox);
-            mailbox.withContents(unfetched.and(mailbox.uids()), message -> telling.tell(message, items));
+            MessageTelling.Plan plan = telling.plan(items);
+            mailbox.withContents(unfetched.and(mailbox.uids()), message -> telling.tell(message, plan));
         }
         unfetched = UidSet.EMPTY;
     }

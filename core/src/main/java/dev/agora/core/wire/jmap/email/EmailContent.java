@@ -111,6 +111,15 @@ final class EmailContent {
         return known;
     }
 
+    /** Header fields of the message, among them all of this name. */
+    List<HeaderField> fields(String name) {
+        return fields != null || stored == null || stored.hasHeader()
+                ? fields()
+                : stored.fields(List.of(name))
+                        .map(listed -> HeaderBlock.of(listed).fields())
+                        .orElseGet(this::fields);
+    }
+
     /** A part over the message's bytes. */
     MimePart read(MessageParts.Part part) {
         return part.number() == 1 ? message() : new MimePart(bytes(), part.structure());

@@ -57,7 +57,7 @@ final class EmailWriter {
             }
         }
         for (HeaderProperty header : wanted.headers()) {
-            set(email, header, content.fields());
+            set(email, header, content.fields(header.name()));
         }
         context.release(held);
         context.hold(Json.weight(email));

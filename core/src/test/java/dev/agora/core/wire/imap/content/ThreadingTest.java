@@ -8,8 +8,8 @@ import dev.agora.core.mime.BaseSubject;
 import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
+import dev.agora.core.model.Uid;
 import dev.agora.core.runtime.Allowance;
-import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.wire.imap.command.ThreadAlgorithm;
@@ -135,8 +135,7 @@ class ThreadingTest {
     /** A stranger can send such mail. Each circle was found by a walk along the whole chain: ten billion steps. */
     @Test
     void findsCirclesInALongChainInBoundedTime() {
-        Threading threading =
-                new Threading(ThreadAlgorithm.REFERENCES, new Workspace(Allowance.UNBOUNDED), RandomSource.seeded(1));
+        Threading threading = new Threading(ThreadAlgorithm.REFERENCES, new Workspace(Allowance.UNBOUNDED));
         List<String> circles = Collections.nCopies(50, List.of("200000", "0")).stream()
                 .flatMap(List::stream)
                 .toList();
@@ -148,7 +147,7 @@ class ThreadingTest {
                         : IntStream.rangeClosed(100 * (number - 1), 100 * number)
                                 .mapToObj(Integer::toString)
                                 .toList();
-                threading.add(number, new SortFields("", false, Instant.EPOCH, "", references));
+                add(threading, number, new SortFields("", false, Instant.EPOCH, "", references));
             }
         });
     }
@@ -156,17 +155,22 @@ class ThreadingTest {
     @Test
     void keepsAHundredOctetsOfAMessageHoweverLongItsIdsAre() {
         Room room = Room.ofUsers(1 << 30);
-        Threading threading =
-                new Threading(ThreadAlgorithm.REFERENCES, new Workspace(room.of("anna")), RandomSource.seeded(1));
+        Threading threading = new Threading(ThreadAlgorithm.REFERENCES, new Workspace(room.of("anna")));
         String id = "x".repeat(200);
 
         for (int number = 1; number <= 50_000; number++) {
-            threading.add(
-                    number, new SortFields(id + number, false, Instant.EPOCH, id + number, List.of(id + number / 2)));
+            add(
+                    threading,
+                    number,
+                    new SortFields(id + number, false, Instant.EPOCH, id + number, List.of(id + number / 2)));
         }
 
         assertThat(threading.threads().number(2)).isEqualTo(1);
         assertThat(room.taken()).isBetween(50_000 * 50L, 50_000 * 100L);
+    }
+
+    private static void add(Threading threading, long number, SortFields fields) {
+        threading.add(number, new Fingerprints(1).of(new Uid(number), fields));
     }
 
     private record Member(long number, SortFields fields) {}
@@ -183,9 +187,8 @@ class ThreadingTest {
 
     /** The threads by references, as THREAD answers them. */
     private static String threads(List<Member> members) {
-        Threading threading =
-                new Threading(ThreadAlgorithm.REFERENCES, new Workspace(Allowance.UNBOUNDED), RandomSource.seeded(1));
-        members.forEach(member -> threading.add(member.number, member.fields));
+        Threading threading = new Threading(ThreadAlgorithm.REFERENCES, new Workspace(Allowance.UNBOUNDED));
+        members.forEach(member -> add(threading, member.number, member.fields));
         StringBuilder text = new StringBuilder();
         Consumer<ByteBuffer> sink = bytes -> text.append(StandardCharsets.US_ASCII.decode(bytes));
         ImapWriter out = new ImapWriter(sink);

@@ -28,6 +28,8 @@ class SummaryFetchTest {
         "'(BINARY.SIZE[] BINARY.SIZE[1] BINARY.SIZE[2.2] BINARY.SIZE[9])', SUMMARY",
         "'(RFC822.HEADER BODY[HEADER]<30.900> BODYSTRUCTURE)', HEADER",
         "'(BODY[HEADER.FIELDS (Return-Path Subject)] BODY[HEADER.FIELDS.NOT (To)])', HEADER",
+        "'(BODY[HEADER.FIELDS (Return-Path Subject)] ENVELOPE)', LISTED_FIELDS",
+        "'(BODY[HEADER.FIELDS (Subject X-Mailer)])', HEADER",
         "'(BODY[2.HEADER])', MESSAGE",
         "'(BODY[] BODY[HEADER] BODY[TEXT])', MESSAGE",
         "'(BODY[1] BODY[2.MIME] BODY[2.HEADER] BODY[2.1]<1.2> BODY[2.2] BODY[3])', MESSAGE",
@@ -42,6 +44,39 @@ class SummaryFetchTest {
 
         assertThat(written).isEqualTo(fetched(items, need, MessageContent.of(copy)));
         assertThat(loads).hasValue(need == FetchWriter.Need.MESSAGE ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'(BODY[HEADER.FIELDS (RETURN-PATH subject List-Id)] BODYSTRUCTURE)', LISTED_FIELDS",
+        "'(BODY[HEADER.FIELDS (Subject X-Mailer)])', HEADER",
+        "'(BODY[HEADER.FIELDS.NOT (Subject)])', HEADER",
+        "'(BODY[HEADER.FIELDS (Subject)] BODY[HEADER])', HEADER",
+        "'(BODY[2.HEADER.FIELDS (Subject)])', MESSAGE"
+    })
+    void readsASmallMessageOnlyForFieldsThatAreNotListed(String items, FetchWriter.Need need) {
+        String message = "X-Mailer: pen\r\n" + Samples.NESTED;
+        MessageBytes copy = MessageBytes.of(Samples.bytes(PREFIX + message));
+        MessageBytes arrived = MessageBytes.of(Samples.bytes(message));
+        byte[] stored = Summary.of(arrived).encodeWithListedFields(arrived);
+
+        String written = fetched(items, need, byStored(stored, copy));
+
+        assertThat(written).isEqualTo(fetched(items, need, MessageContent.of(copy)));
+        assertThat(loads).hasValue(need == FetchWriter.Need.LISTED_FIELDS ? 0 : 1);
+    }
+
+    @Test
+    void readsTheMessageWhoseSummaryIsOfAnEarlierVersion() {
+        MessageBytes message = MessageBytes.of(Samples.bytes("Subject: rain\r\n\r\n"));
+        byte[] stored = Summary.of(message).encode();
+
+        String written =
+                fetched("BODY[HEADER.FIELDS (Subject)]", FetchWriter.Need.LISTED_FIELDS, byStored(stored, message));
+
+        assertThat(written).contains("Subject: rain");
+        assertThat(FetchWriter.Need.LISTED_FIELDS.isMetBy(new EncodedSummary(stored)))
+                .isFalse();
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.agora.core.wire.imap.index;
+package dev.agora.core.mail.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.agora.core.wire.imap.index;
+package dev.agora.core.mail.index;
 
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Uid;
