@@ -11,7 +11,8 @@ public final class OpaqueFields {
             "(?i)(?:dkim|domainkey|arc|autocrypt|ironport|ui-outboundreport|x-(?:google|gm|sg|ymail|message-info)"
                     + "|x-(?:microsoft|ms-exchange)-antispam)(?:-|$)");
 
-    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=_-]{24,}+");
+    /** A shorter run of the letters of Base64 may be a word. */
+    private static final int SHORTEST_RUN = 24;
 
     private OpaqueFields() {}
 
@@ -22,6 +23,24 @@ public final class OpaqueFields {
 
     /** The decoded value of a header field, with a blank in place of each long run of Base64 if the field is one of these. */
     static String readable(String name, String value) {
-        return include(name) ? BASE64.matcher(value).replaceAll(" ") : value;
+        if (!include(name)) {
+            return value;
+        }
+        // A regular expression took a fifth of the time of indexing a message.
+        StringBuilder text = new StringBuilder();
+        int run = 0;
+        for (int at = 0; at <= value.length(); at++) {
+            if (at == value.length() || !isBase64(value.charAt(at))) {
+                text.append(at - run < SHORTEST_RUN ? value.substring(run, at) : " ");
+                text.append(value, at, Math.min(at + 1, value.length()));
+                run = at + 1;
+            }
+        }
+        return text.toString();
+    }
+
+    /** RFC 4648 §4 and §5. */
+    private static boolean isBase64(char letter) {
+        return letter < 0x80 && (Character.isLetterOrDigit(letter) || "+/=_-".indexOf(letter) >= 0);
     }
 }
