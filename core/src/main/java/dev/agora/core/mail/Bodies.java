@@ -100,7 +100,7 @@ public final class Bodies {
 
     static NewMessage message(Body body, MessageBytes bytes) {
         Summary summary = Summary.of(bytes);
-        // A file is checked or fetched as a whole before it is read, which a list of headers must not wait for.
+        // A file is checked or fetched as a whole before it is read, which no reader of its header must wait for.
         byte[] encoded =
                 body instanceof Body.Stored ? summary.encodeWithHeader(bytes) : summary.encodeWithListedFields(bytes);
         return new NewMessage(body, encoded, summary.threadKeys());

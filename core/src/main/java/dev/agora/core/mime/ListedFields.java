@@ -14,7 +14,7 @@ public final class ListedFields {
             Content-Type Content-Transfer-Encoding Content-Disposition Content-Description Content-Language MIME-Version Lines
             List-Id List-Post List-Subscribe List-Unsubscribe List-Unsubscribe-Post Precedence Auto-Submitted Disposition-Notification-To
             Priority X-Priority Importance Keywords X-Label X-Original-To X-Spam-Flag X-Spam-Status Return-Path Delivered-To
-            Chat-Version X-K9mail-Identity X-Uniform-Type-Identifier X-Universally-Unique-Identifier
+            Resent-Bcc X-Draft-Info Chat-Version X-K9mail-Identity X-Uniform-Type-Identifier X-Universally-Unique-Identifier
             """);
 
     private ListedFields() {}

@@ -57,7 +57,7 @@ class SummaryTest {
                 .isEqualTo(hex.formatHex(Summary.of(message).encode()) + "3a0e6c6973742d69643a20610d0a0d0a");
         assertThat(ListedFields.NAMES)
                 .as("stored summaries lack a name that is added")
-                .hasSize(44);
+                .hasSize(46);
     }
 
     /** RFC 5322 A.6.1, and a date that is folded with a tab. */

@@ -47,12 +47,12 @@ public final class MailboxIndexes {
         return Objects.requireNonNullElse(orders.getIfPresent(new Order(mailbox, keys)), SortIndex.EMPTY);
     }
 
-    /** What threads are found by, as it was kept last. */
+    /** The fingerprints for threads as they were kept last. */
     public Optional<ThreadIndex> threads(Mailbox mailbox) {
         return Optional.ofNullable(threads.getIfPresent(mailbox));
     }
 
-    /** Keeps that in place of the one before. */
+    /** Keeps fingerprints in place of those before. */
     public void keep(Mailbox mailbox, ThreadIndex index) {
         threads.put(mailbox, index);
     }

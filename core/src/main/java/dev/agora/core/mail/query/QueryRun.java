@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One query over one moment of an account. The latest or oldest of a mailbox are read as they are stored, and cost what is shown. Words, dates of arrival and system flags
- * narrow down the messages that are looked at; other conditions look at each of those. So do other orders, until the node has a {@link SortIndex} for them. Valid only within {@link EmailQuery#run}.
+ * narrow down the messages that are looked at; other conditions look at each of those. Other orders do so once, and then have a {@link SortIndex}.
+ * Valid only within {@link EmailQuery#run}.
  */
 public final class QueryRun {
 
@@ -86,8 +87,8 @@ public final class QueryRun {
             Map<EmailFilter, List<FoundEmails>> found,
             MailboxIndexes indexes,
             Workspace workspace) {
-        this.indexes = indexes;
         this.mail = mail;
+        this.indexes = indexes;
         this.view = view;
         this.bytes = mail.bytes(List.of());
         this.summaries = new ReadAhead<>(List.of(), _ -> 0, view::summaries);

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
 /**
- * Puts 64 bits in the place of message-ids and subjects, which {@link Threading} compares only for equality. Among a million texts, two different ones get
- * the same bits with one salt in 30 million. Confined to one command.
+ * Puts 64 bits in the place of message-ids and subjects, which {@link Threading} compares only for equality. The chance that two of a million
+ * texts get the same bits is one in 30 million. Confined to one command.
  */
 public final class Fingerprints {
     /** Of the empty text. */
