@@ -16,6 +16,7 @@ final class AppendSize {
     private long bytes;
     private boolean wasCut;
     private long sentNanos;
+    private long sentIndex;
 
     /** What the appends to all followers keep to: the most bytes, and the time within which an answer is quick. */
     record Bounds(long mostBytes, Duration quick, Ticker ticker) {}
@@ -24,10 +25,10 @@ final class AppendSize {
         this.bounds = bounds;
     }
 
-    /** The first ones of the waiting entries, at least one. To be called when the append before was answered. */
-    List<LogEntryProto> cut(List<LogEntryProto> waiting) {
+    /** The first ones of the waiting entries, at least one. To be called when the append before has ended; the follower has confirmed all up to {@code matchIndex}. */
+    List<LogEntryProto> cut(List<LogEntryProto> waiting, long matchIndex) {
         long now = bounds.ticker.nanos();
-        boolean mayGrow = wasCut && now - sentNanos < bounds.quick.toNanos();
+        boolean mayGrow = wasCut && matchIndex >= sentIndex && now - sentNanos < bounds.quick.toNanos();
         bytes = Math.min(bounds.mostBytes, mayGrow ? 2 * bytes : Math.max(FIRST_BYTES, bytes / 2));
         sentNanos = now;
         int count = 1;
@@ -38,6 +39,7 @@ final class AppendSize {
                 break;
             }
         }
+        sentIndex = waiting.get(count - 1).getIndex();
         wasCut = count < waiting.size();
         return waiting.subList(0, count);
     }

@@ -146,10 +146,13 @@ public final class PromptAppenders implements RpcType {
         @Override
         public @Nullable SnapshotInfo shouldInstallSnapshot() {
             SnapshotInfo needed = super.shouldInstallSnapshot();
-            awaitsCheck = needed != null
-                    && getFollower().getLastRpcResponseTime().elapsedTimeMs() < 2 * electionTimeout.toMillis()
-                    && !offers.check().awaitSound(needed);
+            awaitsCheck = needed != null && !isSilent() && !offers.check().awaitSound(needed);
             return awaitsCheck ? null : needed;
+        }
+
+        /** Such a follower gets heartbeats only, until it answers one. If it has closed its replica, it takes each append off the link and refuses it. */
+        private boolean isSilent() {
+            return getFollower().getLastRpcResponseTime().elapsedTimeMs() >= 2 * electionTimeout.toMillis();
         }
 
         @Override
@@ -181,11 +184,17 @@ public final class PromptAppenders implements RpcType {
         /** Entries wait while others are under way. Else Ratis would send one heartbeat after another in their place. */
         @Override
         public boolean hasAppendEntries() {
-            return super.hasAppendEntries() && !hasPendingDataRequests() && !isHeldBack();
+            return super.hasAppendEntries() && !hasPendingDataRequests() && !isHeldBack() && !isSilent();
         }
 
         private boolean isHeldBack() {
             return getFollower().getNextIndex() > leaving.lastSendable();
+        }
+
+        /** After a broken stream Ratis always says yes, but has nothing to send until a heartbeat is due. It would spin until then. */
+        @Override
+        public boolean shouldSendAppendEntries() {
+            return hasAppendEntries() || getHeartbeatWaitTimeMs() <= 0;
         }
 
         /** Nothing wakes this sender when entries are held back no more. */
@@ -224,6 +233,9 @@ public final class PromptAppenders implements RpcType {
                 throws RaftLogIOException {
             staging.advance();
             LogCache.trim(getRaftLog());
+            if (!heartbeat && isSilent() && getHeartbeatWaitTimeMs() > 0) {
+                return null;
+            }
             // Beside entries that are under way, a heartbeat moves no commit.
             long news = hasPendingDataRequests() ? told : news();
             AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat || awaitsCheck);
@@ -244,7 +256,8 @@ public final class PromptAppenders implements RpcType {
 
         /** Ratis makes the shorter request itself, because what it says of commits depends on its last entry. */
         private AppendEntriesRequestProto cut(AppendEntriesRequestProto whole, long callId) {
-            List<LogEntryProto> entries = leaving.sendable(size.cut(whole.getEntriesList()));
+            List<LogEntryProto> entries = leaving.sendable(
+                    size.cut(whole.getEntriesList(), getFollower().getMatchIndex()));
             TermIndex previous = whole.hasPreviousLog() ? TermIndex.valueOf(whole.getPreviousLog()) : null;
             return entries.size() == whole.getEntriesCount()
                     ? whole

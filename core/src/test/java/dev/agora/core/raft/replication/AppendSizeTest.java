@@ -16,6 +16,7 @@ class AppendSizeTest {
     private static final List<LogEntryProto> WAITING = Collections.nCopies(100, entry(AppendSize.FIRST_BYTES / 4 - 16));
 
     private long nanos;
+    private long matchIndex;
 
     private static LogEntryProto entry(int bytes) {
         return LogEntryProto.newBuilder()
@@ -31,7 +32,7 @@ class AppendSizeTest {
     private List<Integer> appends(AppendSize size, int count, long millisEach) {
         return Stream.generate(() -> {
                     nanos += Duration.ofMillis(millisEach).toNanos();
-                    return size.cut(WAITING).size();
+                    return size.cut(WAITING, matchIndex).size();
                 })
                 .limit(count)
                 .toList();
@@ -43,6 +44,16 @@ class AppendSizeTest {
 
         assertThat(appends(size, 5, 499)).containsExactly(4, 8, 16, 32, 32);
         assertThat(appends(size, 4, 500)).containsExactly(16, 8, 4, 4);
+    }
+
+    @Test
+    void shrinksWhenRefusalsAreQuick() {
+        AppendSize size = upTo(8L * AppendSize.FIRST_BYTES);
+        var _ = appends(size, 3, 1);
+
+        matchIndex = -1;
+
+        assertThat(appends(size, 3, 1)).containsExactly(8, 4, 4);
     }
 
     @Test
