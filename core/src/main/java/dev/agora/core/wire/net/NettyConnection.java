@@ -11,10 +11,12 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.zip.DataFormatException;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
@@ -80,12 +83,12 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         this.idle = new IdleTimer(channel, ticker, limits.idle(), () -> post(this::tellIfIdle));
     }
 
-    /** Begins; on the event loop while the channel is set up. A balancer may have made it secure already. */
-    void install(ConnectionHandler protocol, boolean implicitTls, boolean isSecured) {
+    /** Begins; on the event loop while the channel is set up. A balancer may have made it secure already. {@code bugs} hears of failures that no client can cause. */
+    void install(ConnectionHandler protocol, boolean implicitTls, boolean isSecured, Consumer<Throwable> bugs) {
         handler = protocol;
         isSecure = implicitTls || isSecured;
         channel.config().setAllowHalfClosure(true);
-        channel.pipeline().addLast(new Inbound(protocol, implicitTls));
+        channel.pipeline().addLast(new Inbound(protocol, implicitTls, bugs));
         channel.closeFuture().addListener(closed -> {
             isClosing = true;
             idle.stop();
@@ -373,10 +376,12 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
     private final class Inbound extends ChannelInboundHandlerAdapter {
         private final ConnectionHandler protocol;
         private final boolean waitsForTls;
+        private final Consumer<Throwable> bugs;
         /** What came with the read under way; owned by the event loop. */
         private final List<Runnable> arrived = new ArrayList<>(1);
 
-        Inbound(ConnectionHandler protocol, boolean waitsForTls) {
+        Inbound(ConnectionHandler protocol, boolean waitsForTls, Consumer<Throwable> bugs) {
+            this.bugs = bugs;
             this.protocol = protocol;
             this.waitsForTls = waitsForTls;
         }
@@ -466,7 +471,13 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            log.debug("connection {} ends: {}", id, cause.toString());
+            // Netty wraps whatever ends a decoder. One without a cause is its own word for bad input.
+            Throwable reason = cause instanceof DecoderException ? cause.getCause() : cause;
+            if (reason == null || reason instanceof IOException) {
+                log.debug("connection {} ends: {}", id, cause.toString());
+            } else {
+                bugs.accept(reason);
+            }
             cut();
         }
     }

@@ -249,11 +249,9 @@ public class TcpServer implements AutoCloseable {
             channel.pipeline().addLast(new CertificateSelector(tls));
         }
         try {
-            connection.install(protocol.apply(connection), listener.implicitTls(), isSecured);
+            connection.install(protocol.apply(connection), listener.implicitTls(), isSecured, bug -> report(peer, bug));
         } catch (RuntimeException | LinkageError bug) { // Netty would close the connection without a word.
-            if (bugs.next() > 0) {
-                log.error("{}: a connection of {} cannot be served; please report this", name, peer.address(), bug);
-            }
+            report(peer, bug);
             connection.cut();
             return;
         }
@@ -264,6 +262,12 @@ public class TcpServer implements AutoCloseable {
         }
         // A block may have come between the look above and the entry into the set that expel() walks through.
         expelUnlessAdmitted(connection, gate);
+    }
+
+    private void report(Peer peer, Throwable bug) {
+        if (bugs.next() > 0) {
+            log.error("{}: a connection of {} cannot be served; please report this", name, peer.address(), bug);
+        }
     }
 
     /** Counts a connection until it closes; refuses it when it is one too many. */

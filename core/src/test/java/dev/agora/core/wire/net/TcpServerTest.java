@@ -365,20 +365,6 @@ final class TcpServerTest {
         }
     }
 
-    @Test
-    void saysWhyAConnectionCannotBeServed() throws IOException {
-        try (TcpServer server = server(0, true, limits(10), _ -> {
-                    throw new NoSuchMethodError("of a jar that was replaced");
-                });
-                LogLines log = new LogLines(TcpServer.class.getName())) {
-            server.start();
-            sockets.add(connect(server));
-
-            assertThat(sockets.getFirst().getInputStream().read()).isEqualTo(-1);
-            assertThat(log.with("ERROR", "cannot be served")).hasSize(1);
-        }
-    }
-
     /** More than the buffers of the system take. */
     private static byte[] longAnswer() {
         return RandomSource.seeded(1).bytes(LONG_ANSWER_BYTES);

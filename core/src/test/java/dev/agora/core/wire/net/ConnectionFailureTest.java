@@ -1,0 +1,86 @@
+package dev.agora.core.wire.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.spi.tck.LogLines;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** A bug that ends a connection is logged as an error, and a client's mistake is not. */
+final class ConnectionFailureTest {
+    @AutoClose
+    private final LogLines log = new LogLines(TcpServer.class.getName());
+
+    @Test
+    void reportsAProtocolThatCannotBeMade() throws IOException {
+        try (TcpServer server = start(TestTls.server(), _ -> {
+                    throw new NoSuchMethodError("of a jar that was replaced");
+                });
+                Socket client = connect(server)) {
+            assertThat(client.getInputStream().read()).isEqualTo(-1);
+            assertThat(reports()).hasSize(1);
+        }
+    }
+
+    @Test
+    void reportsABugInTheChoiceOfACertificate() throws IOException {
+        Optional<SslContext> usual = TestTls.server().current();
+        AtomicInteger asked = new AtomicInteger();
+        TlsContextSource failingAfterAccept = () -> {
+            if (asked.getAndIncrement() > 0) {
+                throw new IllegalStateException("a bug");
+            }
+            return usual;
+        };
+        try (TcpServer server = start(failingAfterAccept, Echo::new);
+                Socket client = TestTls.client(connect(server))) {
+            assertThatThrownBy(() -> client.getInputStream().read()).isInstanceOf(IOException.class);
+            await().until(() -> reports().size() == 1);
+        }
+    }
+
+    @Test
+    void staysSilentWhenAClientSpeaksNoTls() throws IOException {
+        try (TcpServer server = start(TestTls.server(), Echo::new);
+                Socket client = connect(server)) {
+            client.getOutputStream().write("GET / HTTP/1.1\r\n".getBytes(StandardCharsets.US_ASCII));
+            var _ = client.getInputStream().readAllBytes();
+        }
+
+        assertThat(reports()).isEmpty();
+    }
+
+    private List<String> reports() {
+        return log.with("ERROR", "cannot be served");
+    }
+
+    private static TcpServer start(TlsContextSource tls, Function<Connection, ConnectionHandler> protocol)
+            throws IOException {
+        ListenerConfig listener = new ListenerConfig("test", new HostPort("127.0.0.1", 0), true, "test.port", true);
+        NetLimits limits = new NetLimits(10, 4096, Long.MAX_VALUE, Duration.ofMinutes(1), Duration.ofMinutes(1), 1);
+        TcpServer server = new TcpServer("test", List.of(listener), limits, tls, protocol, "", Ticker.system());
+        server.start();
+        return server;
+    }
+
+    private static Socket connect(TcpServer server) throws IOException {
+        Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(), server.boundPort("test").orElseThrow());
+        socket.setSoTimeout(30_000);
+        return socket;
+    }
+}
