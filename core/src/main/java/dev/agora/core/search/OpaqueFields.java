@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
  * The header fields in which mail servers put signatures and other Base64. Nearly each message has kilobytes of that, and as words it would be most of
  * the index. Pure. See ADR 121.
  */
-public final class OpaqueFields {
+final class OpaqueFields {
     private static final Pattern FIELDS = Pattern.compile(
             "(?i)(?:dkim|domainkey|arc|autocrypt|ironport|ui-outboundreport|x-(?:google|gm|sg|ymail|message-info)"
                     + "|x-(?:microsoft|ms-exchange)-antispam)(?:-|$)");
@@ -17,7 +17,7 @@ public final class OpaqueFields {
     private OpaqueFields() {}
 
     /** Whether the index may lack a part of the header fields of this name, so that a search in them must read the messages. */
-    public static boolean include(String name) {
+    static boolean include(String name) {
         return FIELDS.matcher(name).lookingAt();
     }
 

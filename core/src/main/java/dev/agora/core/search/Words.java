@@ -3,6 +3,7 @@ package dev.agora.core.search;
 import dev.agora.core.model.LinearText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,11 @@ public record Words(Field field, String text) {
         BODY,
         /** In any header field, together with its name. */
         HEADERS
+    }
+
+    /** What the index has of each message with that text in a header field of that name; empty when it may lack a part of such fields. */
+    public static Optional<Words> inHeader(String name, String text) {
+        return OpaqueFields.include(name) ? Optional.empty() : Optional.of(new Words(Field.HEADERS, text));
     }
 
     /** Whether the text has more than {@value #MOST} words and phrases, or more than {@value #MOST_TERMS} terms. */

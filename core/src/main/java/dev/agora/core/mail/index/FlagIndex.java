@@ -3,13 +3,16 @@ package dev.agora.core.mail.index;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Turns;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PrimitiveIterator;
+import java.util.function.BiConsumer;
 
-/** The flags of a mailbox's messages, in two octets a message. They hold for each message that has not changed after {@link #asOf}. Immutable. */
+/** The flags of a mailbox's messages, in two octets a message. They hold for each message that has not changed since. Immutable. */
 public final class FlagIndex {
-    static final FlagIndex EMPTY = new Builder(0).build(Position.NONE);
+    static final FlagIndex EMPTY = new FlagIndex(Position.NONE, UidSet.EMPTY, List.of(), new char[0], 0);
 
     /** For all different lists of flags together. A message whose list finds no room is left out. */
     private static final int MOST_LIST_OCTETS = 128 * 1024;
@@ -17,7 +20,9 @@ public final class FlagIndex {
     /** What a list takes beside its letters. So there are fewer lists than a {@code char} counts. */
     private static final int LIST_OCTETS = 100;
 
+    /** The account's position before the flags were read. */
     private final Position asOf;
+
     private final UidSet uids;
     private final List<String> lists;
 
@@ -26,65 +31,110 @@ public final class FlagIndex {
 
     private final int listOctets;
 
-    private FlagIndex(Builder built, Position asOf) {
+    /** Reads a mailbox in the store. */
+    public interface Reader {
+        /** Those of {@code some} that changed after a position, and perhaps more. */
+        UidSet changedAmong(UidSet some, Position since);
+
+        /** Visits the flags of messages, parted by blanks, in ascending order of UID. */
+        void flags(UidSet some, BiConsumer<Uid, String> visitor);
+    }
+
+    private FlagIndex(Position asOf, UidSet uids, List<String> lists, char[] places, int listOctets) {
         this.asOf = asOf;
-        this.uids = built.uids.build();
-        this.lists = List.copyOf(built.lists.keySet());
-        this.places = built.places;
-        this.listOctets = built.listOctets;
+        this.uids = uids;
+        this.lists = lists;
+        this.places = places;
+        this.listOctets = listOctets;
     }
 
-    /** The account's position before the flags were read. */
-    public Position asOf() {
-        return asOf;
+    /** Whether flags that are parted by blanks include one, in letters of any size. */
+    public static boolean has(String flags, String flag) {
+        for (int from = 0, end; from < flags.length(); from = end + 1) {
+            int blank = flags.indexOf(' ', from);
+            end = blank < 0 ? flags.length() : blank;
+            if (end - from == flag.length() && flags.regionMatches(true, from, flag, 0, flag.length())) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /** The messages whose flags it has. */
-    public UidSet uids() {
+    UidSet messages() {
         return uids;
     }
 
-    /** The flags of one of its messages, parted by blanks. */
-    public String flags(Uid uid) {
-        return lists.get(places[uids.numberOf(uid) - 1]);
-    }
-
-    /** The memory that it takes. */
-    public long octets() {
+    long octets() {
         return (long) Character.BYTES * places.length + uids.octets() + listOctets;
     }
 
-    /** Makes one index. Confined to one command. */
-    public static final class Builder {
-        private final UidSet.Builder uids = new UidSet.Builder();
-        private final Map<String, Character> lists = new LinkedHashMap<>();
-        private final char[] places;
-        private int size;
-        private int listOctets;
+    /** Visits the wanted messages, and returns their index. Reads only those that this one lacks or that changed. */
+    FlagIndex visit(UidSet wanted, Position now, Reader reader, BiConsumer<Uid, String> visitor) {
+        UidSet indexed = wanted.and(uids);
+        UidSet unchanged = indexed.isEmpty() ? indexed : indexed.without(reader.changedAmong(indexed, asOf));
+        Pass pass = new Pass(unchanged, wanted.size(), visitor);
+        reader.flags(wanted.without(unchanged), (uid, flags) -> {
+            pass.visitKnownBelow(uid.value());
+            pass.visit(uid, flags);
+        });
+        pass.visitKnownBelow(Long.MAX_VALUE);
+        return pass.index(now);
+    }
 
-        /** For at most so many messages. */
-        public Builder(int messages) {
-            this.places = new char[messages];
+    /** One walk along the known messages, which gathers the next index. Confined to its command. */
+    private final class Pass {
+        private final UidSet unchanged;
+        private final BiConsumer<Uid, String> visitor;
+        private final Turns turns = new Turns();
+        private final PrimitiveIterator.OfLong known = uids.iterator();
+        private final UidSet.Builder gathered = new UidSet.Builder();
+        private final Map<String, Character> gatheredLists = new LinkedHashMap<>();
+        private final char[] gatheredPlaces;
+        private int size;
+        private int taken;
+
+        /** The first known message that the walk has not passed, and its place among them. */
+        private long ahead = nextKnown();
+
+        private int reached;
+
+        Pass(UidSet unchanged, int messages, BiConsumer<Uid, String> visitor) {
+            this.unchanged = unchanged;
+            this.visitor = visitor;
+            this.gatheredPlaces = new char[messages];
         }
 
-        /** Adds the message with the next higher UID, and its flags parted by blanks. */
-        public void add(Uid uid, String flags) {
-            Character place = lists.get(flags);
+        void visitKnownBelow(long end) {
+            for (; ahead < end; ahead = nextKnown(), reached++) {
+                turns.next();
+                Uid uid = new Uid(ahead);
+                if (unchanged.contains(uid)) {
+                    visit(uid, lists.get(places[reached]));
+                }
+            }
+        }
+
+        void visit(Uid uid, String flags) {
+            visitor.accept(uid, flags);
+            Character place = gatheredLists.get(flags);
             if (place == null) {
-                if (listOctets + LIST_OCTETS + flags.length() > MOST_LIST_OCTETS) {
+                if (taken + LIST_OCTETS + flags.length() > MOST_LIST_OCTETS) {
                     return;
                 }
-                listOctets += LIST_OCTETS + flags.length();
-                place = (char) lists.size();
-                lists.put(flags, place);
+                taken += LIST_OCTETS + flags.length();
+                place = (char) gatheredLists.size();
+                gatheredLists.put(flags, place);
             }
-            uids.add(uid.value());
-            places[size++] = place;
+            gathered.add(uid.value());
+            gatheredPlaces[size++] = place;
         }
 
-        /** The index of flags that were read at or after a position of their account. */
-        public FlagIndex build(Position asOf) {
-            return new FlagIndex(this, asOf);
+        FlagIndex index(Position now) {
+            return new FlagIndex(now, gathered.build(), List.copyOf(gatheredLists.keySet()), gatheredPlaces, taken);
+        }
+
+        private long nextKnown() {
+            return known.hasNext() ? known.nextLong() : Long.MAX_VALUE;
         }
     }
 }

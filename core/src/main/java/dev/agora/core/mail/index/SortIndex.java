@@ -37,13 +37,13 @@ public final class SortIndex {
     }
 
     /** Sorts messages by reading all of them. */
-    public static SortIndex of(UidSet wanted, Sorter sorter) {
+    static SortIndex of(UidSet wanted, Sorter sorter) {
         int[] order = sorter.sort(wanted);
         return new SortIndex(order, order.length == wanted.size() ? wanted : set(IntStream.of(order)));
     }
 
     /** The order of {@code wanted}, found with as few reads as this index allows. @throws NoRoomException when the workspace is full */
-    public SortIndex update(UidSet wanted, Sorter sorter, Workspace workspace) {
+    SortIndex update(UidSet wanted, Sorter sorter, Workspace workspace) {
         UidSet added = wanted.without(uids);
         int staying = wanted.size() - added.size();
         int blockSize = (int) Math.sqrt(staying);
@@ -66,6 +66,10 @@ public final class SortIndex {
     /** The UIDs in their order. */
     public LongStream uids() {
         return IntStream.of(order).mapToLong(Integer::toUnsignedLong);
+    }
+
+    UidSet messages() {
+        return uids;
     }
 
     long octets() {

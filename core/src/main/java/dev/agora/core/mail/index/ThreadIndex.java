@@ -7,7 +7,6 @@ import dev.agora.core.runtime.Workspace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** What {@code THREAD} compares of each message of a mailbox, as fingerprints. That never changes for a UID. Immutable. */
@@ -36,8 +35,15 @@ public final class ThreadIndex {
         }
     }
 
+    /** Reads a mailbox in the store. */
+    @FunctionalInterface
+    public interface Reader {
+        /** Visits the entries of messages in ascending order of UID, with fingerprints of that salt. */
+        void entries(UidSet some, long salt, Consumer<Entry> visitor);
+    }
+
     /** An index without messages, whose fingerprints will be made with this salt. */
-    public ThreadIndex(long salt) {
+    ThreadIndex(long salt) {
         this(salt, UidSet.EMPTY, List.of(), 0);
     }
 
@@ -48,25 +54,18 @@ public final class ThreadIndex {
         this.octets = octets;
     }
 
-    /** The salt of all its fingerprints. */
-    public long salt() {
-        return salt;
+    UidSet messages() {
+        return uids;
     }
 
     long octets() {
         return octets;
     }
 
-    /**
-     * Visits the wanted messages in ascending order of UID.
-     *
-     * @param reader gives the entries of the messages that this index lacks, in that order
-     * @return the index of those that were visited; empty when it is too large to be kept, or the workspace had no room for it
-     */
-    public Optional<ThreadIndex> visit(
-            UidSet wanted, BiConsumer<UidSet, Consumer<Entry>> reader, Workspace workspace, Consumer<Entry> visitor) {
+    /** Visits the wanted messages, and returns their index; empty when that is too large to be kept, or the workspace had no room. Reads only those that this one lacks. */
+    Optional<ThreadIndex> visit(UidSet wanted, Reader reader, Workspace workspace, Consumer<Entry> visitor) {
         Pass pass = new Pass(wanted, workspace, visitor);
-        reader.accept(wanted.without(uids), entry -> {
+        reader.entries(wanted.without(uids), salt, entry -> {
             pass.visitKnownBelow(entry.uid.value());
             pass.visit(entry);
         });

@@ -10,7 +10,6 @@ import dev.agora.core.model.Position;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.FoundEmails;
-import dev.agora.core.search.OpaqueFields;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.search.Words;
 import java.time.Duration;
@@ -31,10 +30,11 @@ public final class EmailQuery {
     private final MailObjects mail;
     private final WordSearch search;
     private final Duration searchWait;
-    private final MailboxIndexes indexes = new MailboxIndexes();
+    private final MailboxIndexes indexes;
 
     /** Queries over {@code mail}; {@code searchWait} is how long the search index may take to catch up. */
-    public EmailQuery(MailObjects mail, WordSearch search, Duration searchWait) {
+    public EmailQuery(MailObjects mail, WordSearch search, MailboxIndexes indexes, Duration searchWait) {
+        this.indexes = indexes;
         this.mail = mail;
         this.search = search;
         this.searchWait = searchWait;
@@ -131,10 +131,10 @@ public final class EmailQuery {
     private List<FoundEmails> find(AccountId account, EmailFilter condition) {
         if (condition instanceof EmailFilter.HasHeader header) {
             FoundEmails named = find(account, header.hint());
-            Words value = new Words(Words.Field.HEADERS, header.text());
-            return OpaqueFields.include(header.name())
-                    ? List.of(named)
-                    : List.of(search.holding(account, value, searchWait).may(), named);
+            return Words.inHeader(header.name(), header.text())
+                    .map(value ->
+                            List.of(search.holding(account, value, searchWait).may(), named))
+                    .orElse(List.of(named));
         }
         return condition.words().stream().map(words -> find(account, words)).toList();
     }

@@ -229,12 +229,8 @@ public final class QueryRun {
 
     /** Brings the mailbox's index of this order up to date, and then reads only the messages that are wanted. */
     private void indexed(Gathering results, MailboxId mailbox, long listed) {
-        UidSet wanted = flagged().in(mailbox);
-        MailboxIndexes.Mailbox name = view.indexName(mailbox);
-        SortIndex order = indexes.order(name, question.sort()).update(wanted, uids -> sort(mailbox, uids), workspace);
-        if (wanted.size() > listed / 2) { // An index of fewer would push out that of the whole.
-            indexes.keep(name, question.sort(), order);
-        }
+        SortIndex order = indexes.of(() -> view.indexName(mailbox), listed, workspace)
+                .order(question.sort(), flagged().in(mailbox), uids -> sort(mailbox, uids));
         Portions<Long> portions = new Portions<>(Math.clamp(results.needed(), 1, EmailObject.PORTION), uids -> {
             turns.next();
             Map<Long, EmailObject> read = new HashMap<>();

@@ -41,6 +41,7 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
                         new ImapServices(
                                 services.mail.mail(),
                                 services.mail.search(),
+                                services.mail.indexes(),
                                 services.authenticator,
                                 services.sessions,
                                 services.watch,

@@ -6,6 +6,7 @@ import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.mail.ReplicatedDelivery;
 import dev.agora.core.mail.ReplicatedMail;
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.membership.Membership;
@@ -37,6 +38,7 @@ public record MailServices(
         ReplicatedMail mail,
         MailObjects objects,
         WordSearch search,
+        MailboxIndexes indexes,
         EmailQuery query,
         Deliveries delivery,
         Outgoing outgoing,
@@ -72,11 +74,13 @@ public record MailServices(
                 "vacation answers",
                 new AnsweringDelivery(
                         delivery, objects, smarthost.orElseGet(() -> new OwnUsers(delivery)), parts.sources));
+        MailboxIndexes indexes = new MailboxIndexes();
         return new MailServices(
                 new ReplicatedMail(store, parts.writer, parts.bodies, replication::noSpace),
                 objects,
                 search,
-                new EmailQuery(objects, search, SEARCH_WAIT),
+                indexes,
+                new EmailQuery(objects, search, indexes, SEARCH_WAIT),
                 new Deliveries(answering, parts.sources.ticker()),
                 smarthost.orElseGet(() -> new OwnUsers(answering)),
                 pushers(config, closing, objects, pushKey, parts),

@@ -52,7 +52,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
         this.connection = connection;
         this.settings = settings;
         this.services = services;
-        this.client = new Client(connection, this, services, shared.indexes(), settings.maxMessageBytes());
+        this.client = new Client(connection, this, services, settings.maxMessageBytes());
         this.commands = new Commands(client);
         this.shared = shared;
         this.framer = new ImapFramer(

@@ -1,6 +1,5 @@
 package dev.agora.core.wire.imap;
 
-import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.runtime.Places;
 import dev.agora.core.runtime.Room;
 
@@ -11,13 +10,12 @@ import dev.agora.core.runtime.Room;
  * @param users the same afterwards
  * @param kept room for what sessions keep of each mailbox or message: for NOTIFY, and while they sort or list
  * @param places for the commands of each account
- * @param indexes of the mailboxes that were listed lately
  */
-record Shared(Room strangers, Room users, Room kept, Places places, MailboxIndexes indexes) {
+record Shared(Room strangers, Room users, Room kept, Places places) {
     /** As many as an account's requests of JMAP. */
     static final int COMMANDS_AT_ONCE = 16;
 
     Shared(Room kept) {
-        this(Room.STRANGERS, Room.USERS, kept, new Places(COMMANDS_AT_ONCE), new MailboxIndexes());
+        this(Room.STRANGERS, Room.USERS, kept, new Places(COMMANDS_AT_ONCE));
     }
 }

@@ -26,7 +26,7 @@ class ThreadIndexTest {
 
         assertThat(visited).containsExactly(1L, 2L, 3L, 5L, 8L);
         assertThat(read).isEqualTo(UidSet.of(1, 3));
-        assertThat(next).map(ThreadIndex::salt).contains(7L);
+        assertThat(next).map(ThreadIndex::messages).contains(UidSet.of(1, 2, 3, 5, 8));
     }
 
     @Test
@@ -44,7 +44,8 @@ class ThreadIndexTest {
         visited.clear();
         return index.visit(
                 wanted,
-                (uids, each) -> {
+                (uids, salt, each) -> {
+                    assertThat(salt).isEqualTo(7);
                     read = uids;
                     uids.toList().forEach(uid -> each.accept(new ThreadIndex.Entry(uid, 0, 0, false, 0, new long[0])));
                 },

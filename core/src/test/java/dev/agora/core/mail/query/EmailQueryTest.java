@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.mail.objects.ObjectChanges;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
@@ -74,13 +75,13 @@ final class EmailQueryTest {
     private long memoryOfAQuery() {
         Workspace workspace = new Workspace(Allowance.UNBOUNDED);
         var question = new EmailQuery.Question(new EmailFilter.And(List.of()), List.of(), false);
-        var _ = new EmailQuery(node.objects, node.search, Duration.ZERO)
+        var _ = new EmailQuery(node.objects, node.search, new MailboxIndexes(), Duration.ZERO)
                 .run(ANNA, question, workspace, run -> run.find(Extent.ALL));
         return workspace.used();
     }
 
     private Found run(EmailFilter filter) {
-        return new EmailQuery(node.objects, new OvertakenSearch(), Duration.ofSeconds(30))
+        return new EmailQuery(node.objects, new OvertakenSearch(), new MailboxIndexes(), Duration.ofSeconds(30))
                 .run(
                         ANNA,
                         new EmailQuery.Question(filter, List.of(), false),

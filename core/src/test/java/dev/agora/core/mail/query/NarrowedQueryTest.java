@@ -6,6 +6,7 @@ import dev.agora.core.mail.FlagChange;
 import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.mail.query.EmailFilter.And;
 import dev.agora.core.mail.query.EmailFilter.HasFlag;
 import dev.agora.core.mail.query.EmailFilter.InMailbox;
@@ -55,7 +56,7 @@ final class NarrowedQueryTest {
         node.useLatestFormat();
         node.write(new Command.CreateAccount("anna@example.org", "hash"));
         inbox = node.inbox(ANNA).id();
-        query = new EmailQuery(node.objects, node.search, Duration.ZERO);
+        query = new EmailQuery(node.objects, node.search, new MailboxIndexes(), Duration.ZERO);
     }
 
     @AfterEach

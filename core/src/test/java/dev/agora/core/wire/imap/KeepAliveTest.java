@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.config.ImapConfig;
 import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.ProtocolWatch;
@@ -44,6 +45,7 @@ final class KeepAliveTest extends OneImapNode {
         return new ImapServices(
                 node.mail,
                 node.search,
+                new MailboxIndexes(),
                 anna,
                 sessions,
                 ProtocolWatch.none(),

@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap;
 import dev.agora.core.config.ImapConfig;
 import dev.agora.core.config.PortSetting;
 import dev.agora.core.mail.MailService;
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.security.Authenticator;
@@ -33,7 +34,15 @@ final class Loopback {
     static ImapServices services(
             MailService mail, WordSearch search, Authenticator authenticator, Sessions sessions, Sources sources) {
         return new ImapServices(
-                mail, search, authenticator, sessions, ProtocolWatch.none(), Optional::empty, true, sources);
+                mail,
+                search,
+                new MailboxIndexes(),
+                authenticator,
+                sessions,
+                ProtocolWatch.none(),
+                Optional::empty,
+                true,
+                sources);
     }
 
     /** What the server says, up to and with {@code end}. */

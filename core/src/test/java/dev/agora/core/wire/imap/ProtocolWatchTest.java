@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.wire.imap.execute.ImapServices;
@@ -20,7 +21,15 @@ final class ProtocolWatchTest extends OneImapNode {
     @Override
     ImapServices services(Authenticator anna) {
         return new ImapServices(
-                node.mail, node.search, anna, sessions, broken::add, () -> isolation, false, Sources.system());
+                node.mail,
+                node.search,
+                new MailboxIndexes(),
+                anna,
+                sessions,
+                broken::add,
+                () -> isolation,
+                false,
+                Sources.system());
     }
 
     @Test

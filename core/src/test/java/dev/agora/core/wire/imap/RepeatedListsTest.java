@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A SORT, a THREAD or a FETCH of all flags that is repeated, by any session, says what reading each message would say, and reads little. */
+/** A SORT, a THREAD, a SEARCH for a keyword or a FETCH of all flags that is repeated, by any session, says what reading each message would say, and reads little. */
 class RepeatedListsTest extends OneImapNode {
     private static final int MESSAGES = 900;
 
@@ -35,6 +35,18 @@ class RepeatedListsTest extends OneImapNode {
 
         assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
         assertThat(flags(answer)).hasSize(MESSAGES).contains("7 $Work \\Seen", "8 ");
+    }
+
+    @Test
+    void findsAKeywordByReadingWhatChanged() throws IOException {
+        session("STORE 3:4 FLAGS ($Work)\r\nd STORE 5 FLAGS ($Workshop Home$Work)\r\ne SEARCH KEYWORD other");
+        session("STORE 7 FLAGS (\\Seen $work zoo)\r\nd STORE 3 FLAGS ()");
+        var _ = node.counted.takeRows();
+
+        String answer = session("SEARCH KEYWORD $WORK\r\nd SEARCH RETURN (ALL) 2:* UNKEYWORD $Work");
+
+        assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
+        assertThat(answer).contains("* SEARCH 4 7\r\n", "ALL 2:3,5:6,8:900\r\n");
     }
 
     @Test
@@ -101,6 +113,12 @@ class RepeatedListsTest extends OneImapNode {
                 session(changes.get(step % changes.size()).formatted(first + ":" + (first + random.nextInt(8))));
                 ask(reader, in, step % 10 == 0 ? "c NOOP" : "c FETCH 1 UID");
 
+                // Each of the two commands leaves the index for the other.
+                if (step % 3 > 0) {
+                    assertThat(hits(ask(reader, in, "c SEARCH OR KEYWORD work KEYWORD shared")))
+                            .as("step " + step)
+                            .isEqualTo(hits(ask(reader, in, "c SEARCH 1:100,850:* OR KEYWORD work KEYWORD shared")));
+                }
                 assertThat(flags(ask(reader, in, "c FETCH 1:* FLAGS")))
                         .as("step " + step)
                         .isEqualTo(flags(ask(reader, in, "c FETCH 1:* (FLAGS RFC822.SIZE)")));
@@ -122,6 +140,7 @@ class RepeatedListsTest extends OneImapNode {
         assertThat(read.get(29)).endsWith("own30");
         assertThat(flags(session("FETCH 1:* FLAGS"))).isEqualTo(read);
         assertThat(flags(session("FETCH 1:* FLAGS"))).isEqualTo(read);
+        assertThat(session("SEARCH OR KEYWORD own1 KEYWORD own30")).contains("* SEARCH 1 30\r\n");
     }
 
     private static String ask(Socket socket, InputStream in, String command) throws IOException {
@@ -131,6 +150,13 @@ class RepeatedListsTest extends OneImapNode {
 
     private String session(String commands) throws IOException {
         return talk("a LOGIN anna secret\r\nb SELECT INBOX\r\nc " + commands + "\r\nz LOGOUT\r\n");
+    }
+
+    private static String hits(String answer) {
+        return answer.lines()
+                .filter(line -> line.startsWith("* SEARCH"))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The number and the flags of each FETCH response. */

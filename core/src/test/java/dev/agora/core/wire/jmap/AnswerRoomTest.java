@@ -7,6 +7,7 @@ import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.MailboxId;
@@ -62,7 +63,7 @@ final class AnswerRoomTest {
         node.useLatestFormat();
         node.write(new Command.CreateAccount("anna@example.org", "hash"));
         BlobAccess blobs = new BlobAccess(node.objects);
-        EmailQuery query = new EmailQuery(node.objects, node.search, Duration.ofSeconds(30));
+        EmailQuery query = new EmailQuery(node.objects, node.search, new MailboxIndexes(), Duration.ofSeconds(30));
         List<JmapMethod> methods = new ArrayList<>(AccountMethods.all(blobs, MOST_OCTETS));
         methods.addAll(EmailMethods.all(new EmailMethods.Parts(query, blobs, Sources.system(), MOST_OCTETS)));
         methods.addAll(MailboxMethods.all());

@@ -15,6 +15,7 @@ import dev.agora.core.crypto.WebPushKey;
 import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.Spool;
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.HostPort;
@@ -123,7 +124,7 @@ final class JmapNode implements AutoCloseable {
                 config(servesOldReads),
                 new JmapService.Services(
                         node.objects,
-                        new EmailQuery(node.objects, node.search, Duration.ofSeconds(30)),
+                        new EmailQuery(node.objects, node.search, new MailboxIndexes(), Duration.ofSeconds(30)),
                         new OwnUsers(node.delivery),
                         pushers,
                         PUSH_KEY,

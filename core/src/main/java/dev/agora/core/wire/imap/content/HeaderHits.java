@@ -2,7 +2,6 @@ package dev.agora.core.wire.imap.content;
 
 import dev.agora.core.model.LinearText;
 import dev.agora.core.search.FoundEmails;
-import dev.agora.core.search.OpaqueFields;
 import dev.agora.core.search.TextHits;
 import dev.agora.core.search.Words;
 import dev.agora.core.wire.imap.command.SearchKey;
@@ -26,11 +25,9 @@ public final class HeaderHits {
         if (own == Words.Field.SUBJECT || (own != null && !SearchText.needsWrittenAddresses(key.text()))) {
             return index.apply(new Words(own, key.text()));
         }
-        if (OpaqueFields.include(key.field())) {
-            return TextHits.UNKNOWN;
-        }
         // The index does not know which of the other fields has the text.
-        return new TextHits(
-                index.apply(new Words(Words.Field.HEADERS, key.text())).may(), FoundEmails.ALL);
+        return Words.inHeader(key.field(), key.text())
+                .map(words -> new TextHits(index.apply(words).may(), FoundEmails.ALL))
+                .orElse(TextHits.UNKNOWN);
     }
 }

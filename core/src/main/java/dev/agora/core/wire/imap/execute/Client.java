@@ -3,7 +3,6 @@ package dev.agora.core.wire.imap.execute;
 import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.WriteResult;
-import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.MailboxId;
@@ -40,7 +39,6 @@ public final class Client {
     final Transport transport;
     final ImapServices services;
     final MailService mail;
-    final MailboxIndexes indexes;
     final long appendLimit;
     final ImapWriter out;
     final Enabled enabled = new Enabled();
@@ -60,17 +58,11 @@ public final class Client {
     private Position written = Position.NONE;
 
     /** A client that has not logged in; {@code appendLimit} is the size of the largest message that it may append. */
-    public Client(
-            Connection connection,
-            Transport transport,
-            ImapServices services,
-            MailboxIndexes indexes,
-            long appendLimit) {
+    public Client(Connection connection, Transport transport, ImapServices services, long appendLimit) {
         this.connection = connection;
         this.transport = transport;
         this.services = services;
         this.mail = services.mail();
-        this.indexes = indexes;
         this.appendLimit = appendLimit;
         this.out = new ImapWriter(connection::send);
         this.news = new News(this);

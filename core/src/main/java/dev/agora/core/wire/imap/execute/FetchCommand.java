@@ -65,7 +65,7 @@ final class FetchCommand {
                     .vanishedSince(uids, new Position(fetch.changedSince().orElseThrow()));
         }
         UidSet wanted = fetch.page().map(page -> page.of(named.get())).orElse(named.get());
-        if (fetch.changedSince().isPresent() || !FlagFetch.tell(client, fetch.items(), wanted)) {
+        if (fetch.changedSince().isPresent() || !new FlagFetch(client, fetch.items()).tell(wanted)) {
             readAndTell(wanted);
         }
         client.news.tellAfter(fetch);
@@ -73,7 +73,7 @@ final class FetchCommand {
     }
 
     private void readAndTell(UidSet wanted) {
-        UidSet left = mailbox.changedAmong(wanted, since.value());
+        UidSet left = mailbox.changedAmong(wanted, since);
         while (!left.isEmpty() && !client.connection.isClosing()) {
             UidSet portion = setsSeen ? left.first(MARKED_AHEAD) : left;
             markAndTell(portion);

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MailService;
+import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.security.Authenticator;
@@ -14,6 +15,7 @@ import java.util.function.Supplier;
  *
  * @param mail mail
  * @param search finds it by its text
+ * @param indexes of the mailboxes that were listed lately
  * @param authenticator who may log in
  * @param sessions who is connected
  * @param watch who hears of broken protocol
@@ -24,6 +26,7 @@ import java.util.function.Supplier;
 public record ImapServices(
         MailService mail,
         WordSearch search,
+        MailboxIndexes indexes,
         Authenticator authenticator,
         Sessions sessions,
         ProtocolWatch watch,

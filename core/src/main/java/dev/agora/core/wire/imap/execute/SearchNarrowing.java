@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.execute;
 import static dev.agora.core.wire.imap.execute.SearchScope.atMost;
 import static dev.agora.core.wire.imap.execute.SearchScope.exactly;
 
+import dev.agora.core.model.Position;
 import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.search.TextHits;
@@ -14,10 +15,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Finds the {@link SearchScope} of a key: by UID, number, system flag, date of arrival, the log of changes and the search index. Confined to one search. */
+/** Finds the {@link SearchScope} of a key: by UID, number, flag, date of arrival, the log of changes and the search index. Confined to one search. */
 final class SearchNarrowing {
-    /** A walk along the list of dates or the log of changes may cost half of reading all messages, and a search may have thousands of keys. */
+    /** A walk along the list of dates, the log of changes or the index of flags may cost half of reading all messages, and a search may have thousands of keys. */
     private static final int MOST_WALKS = 4;
 
     private final SelectedMailbox mailbox;
@@ -37,19 +39,20 @@ final class SearchNarrowing {
             case SearchKey.Or(var keys) -> ofAny(keys, among);
             case SearchKey.Not not -> of(not.key(), among).not(among);
             case SearchKey.Flag(String name) when name.startsWith("\\") -> exactly(mailbox.withFlag(among, name));
+            case SearchKey.Flag(String keyword) -> walked(among, () -> mailbox.withKeyword(among, keyword));
             case SearchKey.Recent _ -> exactly(mailbox.recent().and(among));
             case SearchKey.Numbers numbers ->
                 exactly(numbers.set().ofNumbers(mailbox.uids()).and(among));
             case SearchKey.Uids uids ->
                 exactly(uids.set().ofUids(mailbox.uids()).and(among));
             case SearchKey.SavedResult _ -> exactly(mailbox.saved().and(among));
-            case SearchKey.ModSeq(long least) -> atMost(mayWalk() ? mailbox.changedAmong(among, least - 1) : among);
+            case SearchKey.ModSeq(long least) ->
+                atMost(least > 1 && mayWalk() ? mailbox.changedAmong(among, new Position(least - 1)) : among);
             case SearchKey.Date date when date.of() == SearchKey.Date.Of.INTERNAL -> ofReceived(range(date), among);
             case SearchKey.Header header -> ofText(HeaderHits.of(header, hints::of), among);
             case SearchKey.Body body -> ofText(hints.of(new Words(Words.Field.BODY, body.text())), among);
             case SearchKey.Text text -> ofText(hints.of(new Words(Words.Field.TEXT, text.text())), among);
-            case SearchKey.Flag _,
-                    SearchKey.Date _,
+            case SearchKey.Date _,
                     SearchKey.Larger _,
                     SearchKey.Smaller _,
                     SearchKey.Older _,
@@ -82,8 +85,12 @@ final class SearchNarrowing {
     }
 
     private SearchScope ofReceived(TimeRange range, UidSet among) {
-        Optional<UidSet> received = mayWalk() ? mailbox.receivedAmong(among, range) : Optional.empty();
-        return received.map(SearchScope::exactly).orElse(atMost(among));
+        return walked(among, () -> mailbox.receivedAmong(among, range));
+    }
+
+    /** What a walk finds; nothing is known when there were too many walks, or this one is given up. */
+    private SearchScope walked(UidSet among, Supplier<Optional<UidSet>> walk) {
+        return mayWalk() ? walk.get().map(SearchScope::exactly).orElse(atMost(among)) : atMost(among);
     }
 
     private static TimeRange range(SearchKey.Date date) {

@@ -92,7 +92,7 @@ final class SelectCommand {
         SequenceSet known = resync.known().orElseGet(SequenceSet::all);
         mailbox.updates().vanishedSince(known, named);
         List<FetchItem> items = mailbox.updates().flagItems(true, false);
-        mailbox.messages(mailbox.changedAmong(known.ofUids(mailbox.uids()), since.value()), row -> {
+        mailbox.messages(mailbox.changedAmong(known.ofUids(mailbox.uids()), since), row -> {
             if (row.modSeq().isAfter(since)) {
                 mailbox.updates().flags(row, items);
             }

@@ -2,6 +2,8 @@ package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mail.index.FlagIndex;
+import dev.agora.core.mail.index.IndexedMailbox;
 import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
@@ -19,13 +21,14 @@ import dev.agora.core.wire.imap.content.MessageContent;
 import java.lang.ref.SoftReference;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * A client's selected mailbox, with its recent messages, the saved search result, and the message read last. Confined
  * to its connection.
  */
-final class SelectedMailbox {
+final class SelectedMailbox implements FlagIndex.Reader {
     /** Messages that may share a read of their summaries, or of their bytes. */
     private static final int PORTION = 64;
 
@@ -75,14 +78,15 @@ final class SelectedMailbox {
         return view.uids();
     }
 
-    /** Whether some messages are many, and most of the mailbox. An index of fewer would push out that of the whole. */
-    boolean isWorthAnIndex(UidSet some) {
-        return some.size() >= MailboxIndexes.FEWEST_MESSAGES && some.size() > uids().size() / 2;
-    }
-
-    /** The name under which the node keeps its indexes. Reads the store. */
-    MailboxIndexes.Mailbox indexName() {
-        return new MailboxIndexes.Mailbox(client.mail.epoch(), client.account(), id(), info().uidValidity());
+    /** What the node remembers of it, for the present command. */
+    IndexedMailbox indexes() {
+        return client.services
+                .indexes()
+                .of(
+                        () -> new MailboxIndexes.Mailbox(
+                                client.mail.epoch(), client.account(), id(), info().uidValidity()),
+                        uids().size(),
+                        client.workspace());
     }
 
     /** The message numbers of UIDs, as a set of the same kind. */
@@ -113,9 +117,29 @@ final class SelectedMailbox {
                 .and(among);
     }
 
-    /** Those of {@code some} whose MODSEQ may be above a number. */
-    UidSet changedAmong(UidSet some, long modSeq) {
-        return modSeq <= 0 ? some : client.mail.changedAmong(client.account(), id(), some, new Position(modSeq));
+    /** Those of {@code among} that have a keyword; empty when reading them is cheaper, or an index finds no room. */
+    Optional<UidSet> withKeyword(UidSet among, String keyword) {
+        IndexedMailbox indexes = indexes();
+        if (!indexes.isWorthAnIndex(among)) {
+            return Optional.empty();
+        }
+        UidSet.Builder found = new UidSet.Builder();
+        boolean hadRoom = indexes.flags(uids(), view.upTo(), this, (uid, flags) -> {
+            if (FlagIndex.has(flags, keyword)) {
+                found.add(uid.value());
+            }
+        });
+        return hadRoom ? Optional.of(found.build().and(among)) : Optional.empty();
+    }
+
+    @Override
+    public UidSet changedAmong(UidSet some, Position since) {
+        return since.isAfter(Position.NONE) ? client.mail.changedAmong(client.account(), id(), some, since) : some;
+    }
+
+    @Override
+    public void flags(UidSet some, BiConsumer<Uid, String> visitor) {
+        messages(some, row -> visitor.accept(row.uid(), String.join(" ", row.flags())));
     }
 
     /** Those of {@code some} that were received within a range; empty when reading them is cheaper. */

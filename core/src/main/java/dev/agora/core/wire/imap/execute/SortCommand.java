@@ -1,7 +1,6 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MessageRow;
-import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.mail.index.SortIndex;
 import dev.agora.core.mail.index.ThreadIndex;
 import dev.agora.core.mime.EncodedSummary;
@@ -51,26 +50,13 @@ final class SortCommand {
             Set<SortKey.Field> named = EnumSet.noneOf(SortKey.Field.class);
             List<SortKey> keys =
                     sort.order().stream().filter(key -> named.add(key.field())).toList();
-            SortIndex order = order(found.get(), keys);
+            SortIndex order = mailbox.indexes().order(keys, found.get(), uids -> read(uids, keys));
             // RFC 7162 §3.1.9.
             OptionalLong modSeq =
                     sort.key().has(SearchKey.ModSeq.class) ? mailbox.highestModSeq(found.get()) : OptionalLong.empty();
             writer.sort(order.uids().map(uid -> number(new Uid(uid), sort.uid())), modSeq);
             messages.ok(sort.tag(), "SORT");
         }
-    }
-
-    private SortIndex order(UidSet found, List<SortKey> keys) {
-        SortIndex.Sorter sorter = uids -> read(uids, keys);
-        if (found.size() < MailboxIndexes.FEWEST_MESSAGES) {
-            return SortIndex.of(found, sorter);
-        }
-        MailboxIndexes.Mailbox name = mailbox.indexName();
-        SortIndex order = client.indexes.order(name, keys).update(found, sorter, client.workspace());
-        if (mailbox.isWorthAnIndex(found) && !client.connection.isClosing()) {
-            client.indexes.keep(name, keys, order);
-        }
-        return order;
     }
 
     /** See {@link SortIndex.Sorter}. */
@@ -89,29 +75,22 @@ final class SortCommand {
         Optional<UidSet> found = messages.find(threads.tag(), threads.key());
         if (found.isPresent()) {
             Threading threading = new Threading(threads.algorithm(), client.workspace());
-            visit(found.get(), message -> threading.add(number(message.uid(), threads.uid()), message));
+            mailbox.indexes()
+                    .threads(
+                            found.get(),
+                            client.services.sources().random()::nextLong,
+                            this::read,
+                            message -> threading.add(number(message.uid(), threads.uid()), message));
             writer.threads(threading.threads());
             messages.ok(threads.tag(), "THREAD");
         }
     }
 
-    /** Reads only the messages that the mailbox's index lacks. */
-    private void visit(UidSet found, Consumer<ThreadIndex.Entry> visitor) {
-        MailboxIndexes.Mailbox name = mailbox.indexName();
-        ThreadIndex known = client.indexes
-                .threads(name)
-                .orElseGet(
-                        () -> new ThreadIndex(client.services.sources().random().nextLong()));
-        Fingerprints prints = new Fingerprints(known.salt());
-        known.visit(
-                        found,
-                        (uids, each) -> mailbox.withContents(
-                                uids,
-                                message -> each.accept(prints.of(message.row().uid(), fields(message)))),
-                        client.workspace(),
-                        visitor)
-                .filter(_ -> mailbox.isWorthAnIndex(found))
-                .ifPresent(index -> client.indexes.keep(name, index));
+    /** See {@link ThreadIndex.Reader}. */
+    private void read(UidSet uids, long salt, Consumer<ThreadIndex.Entry> visitor) {
+        Fingerprints prints = new Fingerprints(salt);
+        mailbox.withContents(
+                uids, message -> visitor.accept(prints.of(message.row().uid(), fields(message))));
     }
 
     private static SortFields fields(LazyMessage message) {

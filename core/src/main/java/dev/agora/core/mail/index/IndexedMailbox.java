@@ -1,0 +1,77 @@
+package dev.agora.core.mail.index;
+
+import dev.agora.core.model.Position;
+import dev.agora.core.model.Uid;
+import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Workspace;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** The indexes of one mailbox. Each use brings an index up to date, and keeps it when it covers most of the mailbox. Confined to one command. */
+public final class IndexedMailbox {
+    private final MailboxIndexes kept;
+    private final Supplier<MailboxIndexes.Mailbox> name;
+    private final long messages;
+    private final Workspace workspace;
+
+    IndexedMailbox(MailboxIndexes kept, Supplier<MailboxIndexes.Mailbox> name, long messages, Workspace workspace) {
+        this.kept = kept;
+        this.name = name;
+        this.messages = messages;
+        this.workspace = workspace;
+    }
+
+    /** Whether some messages are many, and most of the mailbox. An index of fewer would push out that of the whole. */
+    public boolean isWorthAnIndex(UidSet some) {
+        return some.size() >= MailboxIndexes.FEWEST_MESSAGES && some.size() > messages / 2;
+    }
+
+    /** The wanted messages in the order of these sort keys of either protocol. @throws NoRoomException when the workspace is full */
+    public SortIndex order(List<?> keys, UidSet wanted, SortIndex.Sorter sorter) {
+        if (wanted.size() < MailboxIndexes.FEWEST_MESSAGES) {
+            return SortIndex.of(wanted, sorter);
+        }
+        MailboxIndexes.Order order = new MailboxIndexes.Order(name.get(), keys);
+        SortIndex next = Objects.requireNonNullElse(kept.orders.getIfPresent(order), SortIndex.EMPTY)
+                .update(wanted, sorter, workspace);
+        if (isWorthAnIndex(next.messages())) {
+            kept.orders.put(order, next);
+        }
+        return next;
+    }
+
+    /** Visits what {@code THREAD} compares of the wanted messages, in ascending order of UID. A first index takes its salt from {@code salts}. */
+    public void threads(
+            UidSet wanted, LongSupplier salts, ThreadIndex.Reader reader, Consumer<ThreadIndex.Entry> visitor) {
+        MailboxIndexes.Mailbox mailbox = name.get();
+        Objects.requireNonNullElseGet(kept.threads.getIfPresent(mailbox), () -> new ThreadIndex(salts.getAsLong()))
+                .visit(wanted, reader, workspace, visitor)
+                .filter(next -> isWorthAnIndex(next.messages()))
+                .ifPresent(next -> kept.threads.put(mailbox, next));
+    }
+
+    /**
+     * Visits the flags of the wanted messages, parted by blanks, in ascending order of UID.
+     *
+     * @param now a position of the account that the reader has reached
+     * @return false, without a visit, when the workspace has no room
+     */
+    public boolean flags(UidSet wanted, Position now, FlagIndex.Reader reader, BiConsumer<Uid, String> visitor) {
+        MailboxIndexes.Mailbox mailbox = name.get();
+        FlagIndex known = Objects.requireNonNullElse(kept.flags.getIfPresent(mailbox), FlagIndex.EMPTY);
+        long octets = known.octets() + (long) Character.BYTES * wanted.size();
+        if (!workspace.tryTake(octets)) {
+            return false;
+        }
+        FlagIndex next = known.visit(wanted, now, reader, visitor);
+        if (isWorthAnIndex(next.messages())) {
+            kept.flags.put(mailbox, next);
+        }
+        workspace.release(octets);
+        return true;
+    }
+}
