@@ -44,6 +44,12 @@ final class Letters {
         stock = lines.toString();
     }
 
+    /** The next message of the usual size, of which its signatures are a part. */
+    String signed(String recipient) {
+        String signatures = signatures(count.incrementAndGet());
+        return signatures + next(recipient, USUAL_BYTES - signatures.length());
+    }
+
     /** The next message, of about that many bytes; each line ends in CRLF, none begins with a dot. */
     String next(String recipient, int bytes) {
         return next(recipient, bytes, "");
@@ -77,7 +83,7 @@ final class Letters {
     }
 
     /** Header fields that sign a message, as mail from Gmail has them: 1.5 KB of Base64, and another one for each number. */
-    static String signatures(int number) {
+    static String signatures(long number) {
         Random random = new Random(number);
         Base64.Encoder folding = Base64.getMimeEncoder(72, new byte[] {'\r', '\n', '\t'});
         byte[] signature = new byte[SIGNATURE_BYTES];

@@ -22,7 +22,7 @@ final class LmtpLoad {
                 int number = first;
                 do {
                     String account = accounts.get(number++ % accounts.size());
-                    session.deliver(account, stage.letters().next(account, Letters.USUAL_BYTES));
+                    session.deliver(account, stage.letters().signed(account));
                 } while (goesOn.getAsBoolean());
             }
         });

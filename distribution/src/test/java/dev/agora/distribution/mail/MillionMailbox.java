@@ -55,6 +55,8 @@ final class MillionMailbox implements Row {
         answers.put("UID SORT (REVERSE DATE) UTF-8 2:*", " 3 2");
         answers.put("STORE 1:* +FLAGS.SILENT (\\Seen)", "");
         answers.put("SEARCH RETURN (COUNT) SEEN", "COUNT " + messages);
+        answers.put("SEARCH RETURN (COUNT) KEYWORD $Junk", "COUNT 0");
+        answers.put("SEARCH RETURN (COUNT) UNKEYWORD $Junk", "COUNT " + messages);
         answers.put("SEARCH RETURN (COUNT) SUBJECT needle", "COUNT 0");
         answers.put("SEARCH RETURN (COUNT) TEXT haystack", "COUNT 1");
         try (Imap session = door.open(account)) {
@@ -72,15 +74,16 @@ final class MillionMailbox implements Row {
         }
     }
 
-    /** Each message is sent a minute after the one before; the last one has a word that no other has. */
+    /** Each message is signed, and sent a minute after the one before; the last one has a word that no other has. */
     private static Path mbox(Stage stage, String account) throws IOException {
         Path file = stage.folder("million.mbox");
         OffsetDateTime first = OffsetDateTime.parse("2020-01-01T00:00:00Z");
         Pattern date = Pattern.compile("(?m)^Date: .*$");
         try (Writer out = Files.newBufferedWriter(file)) {
             for (int number = 1; number <= stage.scale().stored(); number++) {
-                String letter = stage.letters()
-                        .next(account, BYTES, number == stage.scale().stored() ? "haystack" : "");
+                String letter = Letters.signatures(number)
+                        + stage.letters()
+                                .next(account, BYTES, number == stage.scale().stored() ? "haystack" : "");
                 String sent = DateTimeFormatter.RFC_1123_DATE_TIME.format(first.plusMinutes(number));
                 out.write("From news@herald.example Mon Jun  1 09:00:00 2026\n");
                 out.write(date.matcher(letter).replaceFirst("Date: " + sent).replace("\r\n", "\n") + "\n");
@@ -118,7 +121,7 @@ final class MillionMailbox implements Row {
         Times times = new Times();
         try (LmtpSession session = new LmtpSession(door)) {
             do {
-                times.take(() -> session.deliver(other, stage.letters().next(other, Letters.USUAL_BYTES)));
+                times.take(() -> session.deliver(other, stage.letters().signed(other)));
                 stage.pass(PACE);
             } while (!isOver.get());
         }

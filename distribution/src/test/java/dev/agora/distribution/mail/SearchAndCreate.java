@@ -19,6 +19,9 @@ final class SearchAndCreate implements Row {
     /** As a mail program looks for a message that it has appended. */
     private static final String BY_ID = "SEARCH HEADER Message-ID <" + WORD + "@herald.example>";
 
+    /** As a mail program fills the folder of a tag. */
+    private static final String BY_KEYWORD = "SEARCH KEYWORD $Work";
+
     private static final int SEARCHES = 5;
     private static final double SECOND_MILLIS = 1e3;
 
@@ -28,7 +31,7 @@ final class SearchAndCreate implements Row {
     }
 
     /** Milliseconds of the first search, while the index is behind, and of later ones; mailboxes created in a second. */
-    private record Found(double first, double search, double inList, double byId, double create) {}
+    private record Found(double first, double search, double inList, double byId, double byKeyword, double create) {}
 
     @Override
     public List<Figure> measure(Stage stage) throws Exception {
@@ -40,6 +43,7 @@ final class SearchAndCreate implements Row {
                 Figure.of(what + ", later", "ms", theirs.search(), ours.search(), Bar.atMost(ours.search(), 20, "ms")),
                 Figure.of("`SEARCH OR SUBJECT … FROM …`, later", "ms", theirs.inList(), ours.inList(), Bar.NONE),
                 Figure.of("`SEARCH HEADER Message-ID …`, later", "ms", theirs.byId(), ours.byId(), Bar.NONE),
+                Figure.of("`SEARCH KEYWORD …`, later", "ms", theirs.byKeyword(), ours.byKeyword(), Bar.NONE),
                 Figure.of(
                         stage.scale().created() + " × CREATE",
                         "/s",
@@ -68,6 +72,8 @@ final class SearchAndCreate implements Row {
             double inText = median(session, IN_TEXT, messages / RARITY);
             double inList = median(session, IN_LIST, messages);
             double byId = median(session, BY_ID, 0);
+            session.command("STORE 1:" + messages / RARITY + " +FLAGS.SILENT ($Work)");
+            double byKeyword = median(session, BY_KEYWORD, messages / RARITY);
             Times create = new Times();
             create.take(() -> {
                 for (int number = 0; number < stage.scale().created(); number++) {
@@ -75,7 +81,12 @@ final class SearchAndCreate implements Row {
                 }
             });
             return new Found(
-                    first.median(), inText, inList, byId, stage.scale().created() * SECOND_MILLIS / create.median());
+                    first.median(),
+                    inText,
+                    inList,
+                    byId,
+                    byKeyword,
+                    stage.scale().created() * SECOND_MILLIS / create.median());
         }
     }
 
