@@ -69,6 +69,6 @@
   </build>
   <profiles>
     <!-- ./verify runs Error Prone over this module beside its tests, which would else wait two minutes for it. -->
-    <profile><id>core-checked-apart</id><properties><epExtra>-XepDisableAllChecks</epExtra></properties></profile>
+    <profile><id>checked-apart</id><properties><epExtra>-XepDisableAllChecks</epExtra></properties></profile>
   </profiles>
 </project>

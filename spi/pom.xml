@@ -43,4 +43,8 @@
       <configuration><doclint>all,-missing</doclint><failOnWarnings>true</failOnWarnings><quiet>true</quiet></configuration>
       <executions><execution><goals><goal>jar</goal><goal>test-jar</goal></goals></execution></executions></plugin>
   </plugins></build>
+  <profiles>
+    <!-- ./verify checks and tests this module beside the build of the others, which would else wait two minutes for it. -->
+    <profile><id>checked-apart</id><properties><epExtra>-XepDisableAllChecks</epExtra><skipTests>true</skipTests></properties></profile>
+  </profiles>
 </project>
