@@ -37,8 +37,9 @@ class LostFollowerIT {
     @BeforeEach
     void loseTheFollower(@TempDir Path home) throws IOException {
         cluster = new TestCluster(home, 1000, 1, Duration.ofSeconds(2));
-        cluster.start(1, "n1", List.of());
+        RaftNode leader = cluster.start(1, "n1", List.of()).node();
         cluster.start(2, "n2", SEEDS);
+        await().atMost(LONG).until(() -> leader.status().listeners().size() == 1);
         cluster.commit("a");
         cluster.awaitEntries("a");
         cluster.stop(2);

@@ -34,9 +34,9 @@ public final class EmailQuery {
 
     /** Queries over {@code mail}; {@code searchWait} is how long the search index may take to catch up. */
     public EmailQuery(MailObjects mail, WordSearch search, MailboxIndexes indexes, Duration searchWait) {
-        this.indexes = indexes;
         this.mail = mail;
         this.search = search;
+        this.indexes = indexes;
         this.searchWait = searchWait;
     }
 

@@ -381,9 +381,9 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         private final List<Runnable> arrived = new ArrayList<>(1);
 
         Inbound(ConnectionHandler protocol, boolean waitsForTls, Consumer<Throwable> bugs) {
-            this.bugs = bugs;
             this.protocol = protocol;
             this.waitsForTls = waitsForTls;
+            this.bugs = bugs;
         }
 
         @Override
@@ -471,7 +471,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            // Netty wraps whatever ends a decoder. One without a cause is its own word for bad input.
+            // A DecoderException wraps what a decoder has thrown. Without a cause, it reports bad input.
             Throwable reason = cause instanceof DecoderException ? cause.getCause() : cause;
             if (reason == null || reason instanceof IOException) {
                 log.debug("connection {} ends: {}", id, cause.toString());

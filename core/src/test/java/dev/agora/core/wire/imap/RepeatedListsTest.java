@@ -50,6 +50,16 @@ class RepeatedListsTest extends OneImapNode {
     }
 
     @Test
+    void narrowsByOtherKeysBeforeItIndexesKeywords() throws IOException {
+        var _ = node.counted.takeRows();
+
+        String answer = session("SEARCH UNKEYWORD $Work 898:*");
+
+        assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
+        assertThat(answer).contains("* SEARCH 898 899 900\r\n");
+    }
+
+    @Test
     void readsAllFlagsAgainInANewEpoch() throws IOException {
         session("FETCH 1:* FLAGS");
         node.store.beginEpoch(1, Instant.EPOCH);

@@ -37,8 +37,11 @@ public sealed interface SearchKey {
     /** Not the key. */
     record Not(SearchKey key) implements SearchKey {}
 
-    /** Has the flag or keyword, {@code \Seen} or {@code $Junk}. */
+    /** Has a system flag, such as {@code \Seen}. */
     record Flag(String name) implements SearchKey {}
+
+    /** Has a keyword, in letters of any size. */
+    record Keyword(String name) implements SearchKey {}
 
     /** {@code \Recent}: arrived since the mailbox was last selected. */
     record Recent() implements SearchKey {}

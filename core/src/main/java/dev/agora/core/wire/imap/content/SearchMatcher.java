@@ -56,7 +56,8 @@ public final class SearchMatcher {
             case SearchKey.And and -> and.keys().stream().allMatch(each -> test(each, candidate));
             case SearchKey.Or or -> or.keys().stream().anyMatch(each -> test(each, candidate));
             case SearchKey.Not not -> !test(not.key(), candidate);
-            case SearchKey.Flag flag -> row.flags().stream().anyMatch(flag.name()::equalsIgnoreCase);
+            case SearchKey.Flag(String name) -> hasFlag(row, name);
+            case SearchKey.Keyword(String name) -> hasFlag(row, name);
             case SearchKey.Recent recent -> context.isRecent().test(row.uid());
             case SearchKey.Numbers(SequenceSet set) -> contains(set, candidate.sequence, context.largestSequence());
             case SearchKey.Uids(SequenceSet set) -> contains(set, row.uid().value(), context.largestUid());
@@ -82,6 +83,10 @@ public final class SearchMatcher {
             case SearchKey.EmailIdentity(String id) -> Ids.of(row.email()).equals(id);
             case SearchKey.ThreadIdentity(String id) -> Ids.of(row.thread()).equals(id);
         };
+    }
+
+    private static boolean hasFlag(MessageRow row, String name) {
+        return row.flags().stream().anyMatch(name::equalsIgnoreCase);
     }
 
     private SearchText.Wanted wanted(String text) {

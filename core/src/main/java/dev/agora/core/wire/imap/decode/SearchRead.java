@@ -284,7 +284,7 @@ final class SearchRead {
         if (isQuoted) {
             tokens.expect('"');
         }
-        return new SearchKey.Flag(name);
+        return new SearchKey.Keyword(name);
     }
 
     private SearchKey uids() throws BadSyntax {

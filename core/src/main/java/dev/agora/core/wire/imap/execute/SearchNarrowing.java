@@ -13,6 +13,7 @@ import dev.agora.core.wire.imap.content.HeaderHits;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -38,8 +39,8 @@ final class SearchNarrowing {
             case SearchKey.And(var keys) -> ofAll(keys, among);
             case SearchKey.Or(var keys) -> ofAny(keys, among);
             case SearchKey.Not not -> of(not.key(), among).not(among);
-            case SearchKey.Flag(String name) when name.startsWith("\\") -> exactly(mailbox.withFlag(among, name));
-            case SearchKey.Flag(String keyword) -> walked(among, () -> mailbox.withKeyword(among, keyword));
+            case SearchKey.Flag(String name) -> exactly(mailbox.withFlag(among, name));
+            case SearchKey.Keyword(String name) -> walked(among, () -> mailbox.withKeyword(among, name));
             case SearchKey.Recent _ -> exactly(mailbox.recent().and(among));
             case SearchKey.Numbers numbers ->
                 exactly(numbers.set().ofNumbers(mailbox.uids()).and(among));
@@ -62,18 +63,30 @@ final class SearchNarrowing {
         };
     }
 
-    /** Dates of arrival come last and together: a narrow range is short, and a wide one is given up when few messages are left. */
+    /**
+     * Dates of arrival come late and together: a narrow range is short, and a wide one is given up when few messages are left. Keywords come last, for their index
+     * may have to read the whole mailbox first.
+     */
     private SearchScope ofAll(List<SearchKey> keys, UidSet among) {
         SearchScope scope = exactly(among);
         TimeRange received = TimeRange.ALL;
+        List<SearchKey> last = new ArrayList<>();
         for (SearchKey key : keys) {
             if (key instanceof SearchKey.Date date && date.of() == SearchKey.Date.Of.INTERNAL) {
                 received = received.and(range(date));
+            } else if (key.has(SearchKey.Keyword.class)) {
+                last.add(key);
             } else {
                 scope = scope.and(of(key, scope.may()));
             }
         }
-        return received.equals(TimeRange.ALL) ? scope : scope.and(ofReceived(received, scope.may()));
+        if (!received.equals(TimeRange.ALL)) {
+            scope = scope.and(ofReceived(received, scope.may()));
+        }
+        for (SearchKey key : last) {
+            scope = scope.and(of(key, scope.may()));
+        }
+        return scope;
     }
 
     private SearchScope ofAny(List<SearchKey> keys, UidSet among) {

@@ -199,7 +199,8 @@ class ImapParserTest {
                 .isEqualTo(new SearchKey.Or(List.of(
                         new SearchKey.Header("FROM", "bob"),
                         new SearchKey.And(List.of(
-                                new SearchKey.Not(new SearchKey.Flag("$x")), new SearchKey.Uids(SequenceSet.of(7)))))));
+                                new SearchKey.Not(new SearchKey.Keyword("$x")),
+                                new SearchKey.Uids(SequenceSet.of(7)))))));
         assertThat(key("SENTSINCE 1-Feb-2026"))
                 .isEqualTo(new SearchKey.Date(SearchKey.Date.Of.SENT, SearchKey.Date.Relation.SINCE, day));
         assertThat(key("BEFORE \"1-feb-2026\""))
