@@ -1,5 +1,6 @@
 package dev.agora.core.store.row;
 
+import dev.agora.core.model.Atom;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -83,8 +84,7 @@ public final class Flags {
             return SYSTEM.contains(canonical(flag)) || flag.equalsIgnoreCase("\\Recent");
         }
         // RFC 9051 §9: flag-keyword = "$" forms or atom.
-        return flag.chars()
-                .allMatch(character -> character > ' ' && character < 0x7F && "(){%*\"\\]".indexOf(character) < 0);
+        return Atom.is(flag);
     }
 
     private static String canonical(String flag) {

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.decode;
 
+import dev.agora.core.model.Atom;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.imap.command.MessageSet;
 import dev.agora.core.wire.imap.command.ModifiedUtf7;
@@ -47,11 +48,7 @@ final class Tokens {
     }
 
     private static boolean isAstringCharacter(int octet) {
-        return octet == ']' || isAtomCharacter(octet);
-    }
-
-    private static boolean isAtomCharacter(int octet) {
-        return octet > 0x20 && octet < 0x7F && "(){%*\"\\]".indexOf(octet) < 0;
+        return octet == ']' || Atom.mayHave(octet);
     }
 
     private static boolean isListCharacter(int octet) {
@@ -144,7 +141,7 @@ final class Tokens {
 
     /** An atom, as given. */
     String atom() throws BadSyntax {
-        return slice(pass(Tokens::isAtomCharacter, "a word"));
+        return slice(pass(Atom::mayHave, "a word"));
     }
 
     /** An atom in capitals. */
@@ -154,7 +151,7 @@ final class Tokens {
 
     /** A word that ends before a bracket or an angle too: the name of a fetch item. */
     String itemName() throws BadSyntax {
-        return LinearText.upper(slice(pass(next -> isAtomCharacter(next) && next != '[' && next != '<', "an item")));
+        return LinearText.upper(slice(pass(next -> Atom.mayHave(next) && next != '[' && next != '<', "an item")));
     }
 
     private String slice(int start) {

@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.encode;
 import dev.agora.core.mime.ByteScan;
 import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.Slice;
+import dev.agora.core.model.Atom;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.ModifiedUtf7;
 import java.nio.ByteBuffer;
@@ -201,13 +202,7 @@ public final class ImapWriter {
 
     /** US-ASCII text as an atom where it is one: clients compare it with what they sent. */
     public ImapWriter astring(String text) {
-        for (int at = 0; at < text.length(); at++) {
-            char letter = text.charAt(at);
-            if (letter <= 0x20 || letter >= 0x7F || "(){%*\"\\]".indexOf(letter) >= 0) {
-                return string(text);
-            }
-        }
-        return text.isEmpty() ? string(text) : raw(text);
+        return Atom.is(text) ? raw(text) : string(text);
     }
 
     /** A string or NIL. */

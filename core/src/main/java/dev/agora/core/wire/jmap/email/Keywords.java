@@ -1,6 +1,7 @@
 package dev.agora.core.wire.jmap.email;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.model.Atom;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
@@ -32,9 +33,7 @@ final class Keywords {
 
     /** Whether a message may have this keyword. */
     static boolean isKeyword(String text) {
-        return !text.isEmpty()
-                && text.length() <= LONGEST
-                && text.chars().allMatch(letter -> letter > ' ' && letter < 0x7F && "(){]%*\"\\".indexOf(letter) < 0);
+        return text.length() <= LONGEST && Atom.is(text);
     }
 
     /** The keywords of a message. */
