@@ -1,9 +1,9 @@
 package dev.agora.core.crypto;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Caches;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class PlaneSealer implements DatagramSealer {
     private final Keychain keychain;
     private final AtomicLong counter = new AtomicLong();
     private final Cache<KeyPlace, SecretKey> provenKeys =
-            Caffeine.newBuilder().maximumSize(MAX_CACHED_KEYS).build();
+            Caches.builder().maximumSize(MAX_CACHED_KEYS).build();
     private final AtomicReference<@Nullable Cipher> spareSealer = new AtomicReference<>();
     private final AtomicReference<@Nullable Cipher> spareOpener = new AtomicReference<>();
 

@@ -1,8 +1,8 @@
 package dev.agora.core.mail;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,10 +24,8 @@ final class Intake {
     private final Cache<AccountId, AtomicLong> brought;
 
     Intake(Ticker ticker) {
-        brought = Caffeine.newBuilder()
-                .ticker(ticker::nanos)
-                .expireAfterWrite(PERIOD)
-                .build();
+        brought =
+                Caches.builder().ticker(ticker::nanos).expireAfterWrite(PERIOD).build();
     }
 
     /** Whether so many octets more are too many. The quota, 0 for none, is read only of an account that has brought much. */

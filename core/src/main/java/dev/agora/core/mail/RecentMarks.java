@@ -1,9 +1,9 @@
 package dev.agora.core.mail;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.MailboxId;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.write.OperationWriter;
@@ -22,7 +22,7 @@ final class RecentMarks {
 
     /** Up to which UID sessions of this node were told of messages. */
     private final Cache<Place, Long> claimed =
-            Caffeine.newBuilder().maximumSize(MOST_CLAIMED).build();
+            Caches.builder().maximumSize(MOST_CLAIMED).build();
 
     /** While commits are slow, each SELECT would write the same mark again. */
     private final Set<Command> underWay = ConcurrentHashMap.newKeySet();

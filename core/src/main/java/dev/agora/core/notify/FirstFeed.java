@@ -1,10 +1,10 @@
 package dev.agora.core.notify;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.Caches;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -19,7 +19,7 @@ final class FirstFeed {
     private static final int MAX_ACCOUNTS = 200_000;
 
     private final Cache<AccountId, Map<ChangeType, Position>> positions =
-            Caffeine.newBuilder().maximumSize(MAX_ACCOUNTS).build();
+            Caches.builder().maximumSize(MAX_ACCOUNTS).build();
 
     /** The last position of each type brought for an account; empty when none was, or it is forgotten. */
     Map<ChangeType, Position> positions(AccountId account) {

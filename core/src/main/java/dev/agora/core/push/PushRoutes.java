@@ -1,14 +1,13 @@
 package dev.agora.core.push;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.protobuf.ByteString;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.wireformat.push.PostAnswer;
 import dev.agora.core.wireformat.push.PostRequest;
 import java.io.IOException;
@@ -43,7 +42,7 @@ final class PushRoutes {
     private final NodeRpc rpc;
     private final Semaphore forOthers = new Semaphore(MOST_FOR_OTHERS);
     /** By the host and port of a service. */
-    private final Cache<String, NodeId> routes = Caffeine.newBuilder()
+    private final Cache<String, NodeId> routes = Caches.builder()
             .maximumSize(MOST_SERVICES)
             .expireAfterWrite(REMEMBERED)
             .build();
@@ -64,7 +63,7 @@ final class PushRoutes {
         List<NodeId> nodes = Stream.concat(
                         Stream.of(self),
                         view.livePeers().stream()
-                                .filter(peer -> peer.metadata().replica() != ReplicaKind.NONE)
+                                .filter(Member::hasReplica)
                                 .map(Member::id)
                                 .sorted())
                 .toList();

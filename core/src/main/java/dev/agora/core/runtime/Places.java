@@ -1,14 +1,13 @@
 package dev.agora.core.runtime;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.concurrent.Semaphore;
 
 /** Limits how much work of one holder runs at once, so that no user holds up the others. Further work waits, in order. Safe for all threads. */
 public final class Places {
     private final int atOnce;
     private final Cache<Object, Semaphore> holders =
-            Caffeine.newBuilder().weakValues().build();
+            Caches.builder().weakValues().build();
 
     /** So many places for each holder. */
     public Places(int atOnce) {

@@ -1,7 +1,7 @@
 package dev.agora.core.search;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.agora.core.runtime.Caches;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -29,11 +29,10 @@ final class TermSignatures {
     /** A key keeps the reader of its segment in memory, also after a merge. That counts as so many blocks. */
     private static final int KEY_BLOCKS = 16;
 
-    private static final Cache<Key, TermSignatures> KNOWN = Caffeine.newBuilder()
+    private static final Cache<Key, TermSignatures> KNOWN = Caches.builder()
             .expireAfterAccess(Duration.ofDays(1))
             .maximumWeight(MOST_BLOCKS)
             .weigher((Key _, TermSignatures kept) -> KEY_BLOCKS + kept.weight)
-            .executor(Runnable::run)
             .build();
 
     private final List<Block> blocks = new ArrayList<>();

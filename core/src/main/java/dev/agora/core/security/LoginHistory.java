@@ -1,7 +1,7 @@
 package dev.agora.core.security;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.agora.core.runtime.Caches;
 import java.time.Duration;
 
 /** Remembers who has logged in from where, and where logins fail. That decides a client's place at the {@link HashingGate}. Safe for all threads. */
@@ -12,14 +12,14 @@ final class LoginHistory {
     private static final int MOST_MISTAKES = 3;
 
     /** Where a login failed or could not be confirmed within the last hour, and none succeeded since; false where it only found the queue full. */
-    private final Cache<AddressRange, Boolean> failed = Caffeine.newBuilder()
+    private final Cache<AddressRange, Boolean> failed = Caches.builder()
             .maximumSize(MOST_REMEMBERED)
             .expireAfterWrite(Duration.ofHours(1))
             .build();
 
     /** Who logged in from where, and how many wrong passwords came since the right one was last verified. */
     private final Cache<ClientLogin, Integer> familiar =
-            Caffeine.newBuilder().maximumSize(MOST_REMEMBERED).build();
+            Caches.builder().maximumSize(MOST_REMEMBERED).build();
 
     /** Whether the client may be guessing at this user's password. */
     boolean mayGuess(AddressRange client, String name) {

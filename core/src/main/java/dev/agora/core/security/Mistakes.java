@@ -1,7 +1,7 @@
 package dev.agora.core.security;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.event.ClusterEvent;
+import dev.agora.core.runtime.Caches;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -31,7 +31,7 @@ final class Mistakes {
     }
 
     private static Map<ClientLogin, Long> bounded(Duration window) {
-        return Caffeine.newBuilder()
+        return Caches.builder()
                 .maximumSize(MOST)
                 .expireAfterWrite(window)
                 .<ClientLogin, Long>build()

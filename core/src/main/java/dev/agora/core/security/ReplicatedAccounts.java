@@ -1,7 +1,6 @@
 package dev.agora.core.security;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.Writes;
 import dev.agora.core.model.AccountId;
@@ -14,6 +13,7 @@ import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Reason;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.AccountState;
 import dev.agora.core.store.MailReads;
@@ -75,13 +75,13 @@ public final class ReplicatedAccounts implements Authenticator {
     private final AtomicLong revocations = new AtomicLong();
 
     /** The period in which a login was verified. */
-    private final Cache<String, Long> verified = Caffeine.newBuilder()
+    private final Cache<String, Long> verified = Caches.builder()
             .maximumSize(MAX_REMEMBERED)
             .expireAfterAccess(REMEMBERED)
             .build();
 
     /** Passwords that did not fit, so that a device with an old one costs nothing and counts as one guess. */
-    private final Cache<String, Boolean> refused = Caffeine.newBuilder()
+    private final Cache<String, Boolean> refused = Caches.builder()
             .maximumSize(MAX_REMEMBERED)
             .expireAfterAccess(REFUSED)
             .build();

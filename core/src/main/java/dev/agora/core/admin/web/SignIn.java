@@ -3,8 +3,8 @@ package dev.agora.core.admin.web;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AccessTokens.Use;
@@ -44,7 +44,7 @@ public final class SignIn {
     private final Supplier<String> cluster;
     private final Login login;
     /** The links that this process made and nobody has used. No other node knows them, so a link works once in the cluster. */
-    private final Cache<String, Boolean> unused = Caffeine.newBuilder()
+    private final Cache<String, Boolean> unused = Caches.builder()
             .maximumSize(MOST_LINKS)
             .expireAfterWrite(LINK_VALIDITY)
             .build();

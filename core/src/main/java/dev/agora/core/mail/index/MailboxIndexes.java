@@ -1,9 +1,9 @@
 package dev.agora.core.mail.index;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.MailboxId;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.Workspace;
 import java.util.List;
 import java.util.function.Supplier;
@@ -36,8 +36,7 @@ public final class MailboxIndexes {
     }
 
     private static <K, V> Cache<K, V> cache(ToLongFunction<V> octets) {
-        return Caffeine.newBuilder()
-                .executor(Runnable::run)
+        return Caches.builder()
                 .maximumWeight(MOST_OCTETS)
                 .weigher((K _, V index) -> Math.clamp(ENTRY_OCTETS + octets.applyAsLong(index), 0, Integer.MAX_VALUE))
                 .build();

@@ -1,9 +1,9 @@
 package dev.agora.core.store.blob;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.LaneTimer;
@@ -81,7 +81,7 @@ final class BlobFetcher {
 
     /** Damaged blobs that the others were asked for in vain: not each reader is to wait for that again. */
     private final Cache<BlobId, Boolean> asked =
-            Caffeine.newBuilder().expireAfterWrite(Duration.ofMinutes(5)).build();
+            Caches.builder().expireAfterWrite(Duration.ofMinutes(5)).build();
 
     BlobFetcher(
             BlobFiles files,

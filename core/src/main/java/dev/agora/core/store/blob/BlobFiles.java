@@ -1,10 +1,10 @@
 package dev.agora.core.store.blob;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
@@ -74,14 +74,14 @@ public final class BlobFiles {
     private final AtomicLong sweptFolders = new AtomicLong();
 
     /** Whether files were damaged when they were read last. */
-    private final Cache<BlobId, Verdict> verdicts = Caffeine.newBuilder()
+    private final Cache<BlobId, Verdict> verdicts = Caches.builder()
             .maximumSize(MOST_VERDICTS)
             .expireAfterWrite(Duration.ofHours(1))
             .build();
 
     /** Only the garbage collector ends a mapping, and a process may have 65,530. So the readers of a file share one. */
     private final Cache<Mapped, ByteBuffer> mappings =
-            Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+            Caches.builder().weakValues().build();
 
     /** The system's key tells a mended file from the one that it replaced. */
     private record Mapped(BlobId blob, Object fileKey) {}

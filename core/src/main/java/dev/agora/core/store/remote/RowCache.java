@@ -1,7 +1,7 @@
 package dev.agora.core.store.remote;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
 import java.util.Set;
@@ -18,7 +18,7 @@ final class RowCache {
     /** What an entry costs beside its value. */
     private static final int ENTRY_OCTETS = 200;
 
-    private final Cache<Row, byte[]> rows = Caffeine.newBuilder()
+    private final Cache<Row, byte[]> rows = Caches.builder()
             .maximumWeight(MOST_OCTETS)
             .weigher((Row row, byte[] value) -> ENTRY_OCTETS + value.length)
             .build();

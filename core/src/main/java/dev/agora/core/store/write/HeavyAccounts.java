@@ -1,8 +1,8 @@
 package dev.agora.core.store.write;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.command.Applied;
 import java.time.Duration;
@@ -18,11 +18,8 @@ final class HeavyAccounts {
     private final Cache<AccountId, Integer> efforts;
 
     HeavyAccounts(Ticker ticker) {
-        efforts = Caffeine.newBuilder()
-                .ticker(ticker::nanos)
-                .executor(Runnable::run)
-                .expireAfterWrite(MEMORY)
-                .build();
+        efforts =
+                Caches.builder().ticker(ticker::nanos).expireAfterWrite(MEMORY).build();
     }
 
     /** Notes the {@link Applied#work()} of an operation of that {@link Effort} and size. */

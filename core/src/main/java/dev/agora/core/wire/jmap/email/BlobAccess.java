@@ -1,7 +1,6 @@
 package dev.agora.core.wire.jmap.email;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.objects.AccountView;
@@ -14,6 +13,7 @@ import dev.agora.core.mime.PartStructure;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.MethodError;
 import java.io.IOException;
@@ -34,7 +34,7 @@ public final class BlobAccess {
 
     /** Clients fetch one part after another, or one in ranges, and the message is taken apart once. Forgotten when memory runs short. */
     private final Cache<Parsed, PartStructure> parsed =
-            Caffeine.newBuilder().maximumSize(MOST_PARSED).softValues().build();
+            Caches.builder().maximumSize(MOST_PARSED).softValues().build();
 
     /** Names a message whose structure is not stored: an upload, a message of very many parts, or an enclosed one. */
     private record Parsed(AccountId account, BlobName name, boolean isDamaged) {}
