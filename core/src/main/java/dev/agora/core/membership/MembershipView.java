@@ -2,7 +2,6 @@ package dev.agora.core.membership;
 
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,10 +46,7 @@ public record MembershipView(Member self, List<Member> members, List<Member> inS
 
     /** The live peers that keep a replica. Gossip knows them also while this node's log is closed. */
     public List<NodeId> otherReplicas() {
-        return livePeers().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
-                .map(Member::id)
-                .toList();
+        return livePeers().stream().filter(Member::hasReplica).map(Member::id).toList();
     }
 
     /** The same with the nodes of other clusters as members, for those who must reach them or tell clusters apart. */

@@ -14,7 +14,6 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Places;
@@ -119,8 +118,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
 
     private Set<NodeId> members() {
         return parts.membership.view().live().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE
-                        && !member.metadata().isBehind())
+                .filter(member -> member.hasReplica() && !member.metadata().isBehind())
                 // A node gossips before it opens its store, and cannot report a lag until then.
                 .filter(member -> member.metadata().coordinator().code() != CoordinatorState.Code.STARTING)
                 .map(Member::id)

@@ -4,7 +4,6 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.HostPort;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.DataDirectory;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +52,7 @@ public final class ClusterFit {
 
     private static List<Member> clusterMembers(MembershipView view) {
         return view.withOtherClusters().livePeers().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
+                .filter(Member::hasReplica)
                 .filter(member -> member.metadata().cluster().isPresent())
                 .toList();
     }

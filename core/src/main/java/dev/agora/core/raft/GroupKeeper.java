@@ -338,7 +338,7 @@ final class GroupKeeper {
     /** Has the directories of a node noted as removed, also one that is not in the group yet; returns whether they are. */
     private boolean noteRemoval(GroupPlan present, NodeId node) {
         Stream<DataId> inSight = membership.view().member(node).stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
+                .filter(Member::hasReplica)
                 .map(member -> member.metadata().data());
         Removals noted = removals.join();
         List<DataId> open = Stream.concat(present.of(node).stream().map(Founder::data), inSight)
@@ -371,7 +371,7 @@ final class GroupKeeper {
             if (member.state() == MemberState.ALIVE
                     && !plan.hasLostVoter(
                             new Founder(member.id(), member.metadata().data()))
-                    && member.metadata().replica() != ReplicaKind.NONE
+                    && member.hasReplica()
                     && member.metadata().formatVersion() >= ratis.logFormat()) {
                 live.add(member.id());
             }

@@ -4,7 +4,6 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,7 +18,7 @@ final class Leaderless {
     /** @param lasts whether several elections should have been over by now */
     static String words(List<NodeId> voters, MembershipView view, boolean lasts) {
         List<NodeId> live = view.members().stream()
-                .filter(member -> member.state() == MemberState.ALIVE && !isFrontEnd(member) && !isEmpty(member, view))
+                .filter(member -> member.state() == MemberState.ALIVE && member.hasReplica() && !isEmpty(member, view))
                 .map(Member::id)
                 .toList();
         List<NodeId> missing = voters.stream()
@@ -32,7 +31,7 @@ final class Leaderless {
         if (!isMajority) {
             return "no majority of " + group + " is in sight" + absent + present(missing, view);
         }
-        if (isFrontEnd(view.self())) {
+        if (!view.self().hasReplica()) {
             return "no replica that knows a leader answers this front end in time" + absent + "; look at its links to "
                     + group + ", and at their own status";
         }
@@ -43,7 +42,7 @@ final class Leaderless {
     private static String present(List<NodeId> missing, MembershipView view) {
         StringBuilder words = new StringBuilder();
         for (Member member : view.live()) {
-            if (missing.contains(member.id()) && isFrontEnd(member)) {
+            if (missing.contains(member.id()) && !member.hasReplica()) {
                 words.append(
                         "; node " + member.id()
                                 + " runs with cluster.replica = none: start it as a voter again, and take it out by 'agora cluster leave'");
@@ -58,10 +57,6 @@ final class Leaderless {
     private static boolean isEmpty(Member member, MembershipView view) {
         return member.metadata().cluster().isEmpty()
                 && view.self().metadata().cluster().isPresent();
-    }
-
-    private static boolean isFrontEnd(Member member) {
-        return member.metadata().replica() == ReplicaKind.NONE;
     }
 
     private static String list(List<NodeId> nodes) {

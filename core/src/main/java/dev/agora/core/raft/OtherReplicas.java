@@ -4,7 +4,6 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.ClusterId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.peer.PeerNames;
 import java.util.HashSet;
@@ -32,7 +31,7 @@ final class OtherReplicas {
 
     List<Member> in(MembershipView view) {
         return view.withOtherClusters().livePeers().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
+                .filter(Member::hasReplica)
                 .filter(this::isOurs)
                 .toList();
     }
@@ -58,7 +57,7 @@ final class OtherReplicas {
     /** Tells Ratis the addresses of all replicas in sight. */
     static void publish(ClusterId cluster, MembershipView view) {
         view.members().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
+                .filter(Member::hasReplica)
                 .forEach(member -> PeerNames.publish(
                         cluster, member.id(), member.metadata().rpc()));
     }

@@ -6,7 +6,6 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.role.Task.Runners;
 import dev.agora.core.role.TaskPlan.Event.Ended;
 import dev.agora.core.runtime.Lane;
@@ -137,8 +136,7 @@ public final class Roles implements AutoCloseable {
     private List<NodeId> candidates(TaskName name, Runners runners) {
         return parts.membership.view().live().stream()
                 .filter(member -> isListed(name, member))
-                .filter(member ->
-                        runners != Runners.ONE_REPLICA || member.metadata().replica() != ReplicaKind.NONE)
+                .filter(member -> runners != Runners.ONE_REPLICA || member.hasReplica())
                 .map(Member::id)
                 .toList();
     }

@@ -3,7 +3,6 @@ package dev.agora.core.bus.switching;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.ClusterId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.store.command.CoordinatorCodec;
 import dev.agora.core.store.row.StoreFormatException;
@@ -59,7 +58,7 @@ final class ValueCalls {
     CompletableFuture<Void> ask() {
         List<CompletableFuture<?>> calls = new ArrayList<>();
         for (Member member : membership.view().livePeers()) {
-            if (member.metadata().replica() != ReplicaKind.NONE) {
+            if (member.hasReplica()) {
                 calls.add(rpc.call(member.id(), METHOD, new byte[0], LIMIT)
                         .thenAccept(answer -> learn(member, answer))
                         .exceptionally(failure -> {

@@ -4,7 +4,6 @@ import dev.agora.core.bus.PeerHealth;
 import dev.agora.core.membership.Member;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -53,8 +52,7 @@ final class PeerMeters {
 
     private Stream<Member> replicas() {
         return sources.cluster().members().get().members().stream()
-                .filter(member ->
-                        member.metadata().replica() != ReplicaKind.NONE && member.state() != MemberState.LEFT);
+                .filter(member -> member.hasReplica() && member.state() != MemberState.LEFT);
     }
 
     private Stream<PeerHealth> others() {

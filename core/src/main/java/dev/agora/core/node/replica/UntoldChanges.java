@@ -6,7 +6,6 @@ import dev.agora.core.bus.EventPlace;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.store.write.OperationWriter;
 import java.time.Duration;
@@ -91,8 +90,7 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
     /** Gossip tells every node of a replica, also of a dead one, and of a front end only while it lives. */
     private static boolean mayStayUnknown(NodeId writer, MembershipView view) {
         return view.member(writer)
-                .map(member -> member.metadata().replica() == ReplicaKind.NONE
-                        && !member.state().isLive())
+                .map(member -> !member.hasReplica() && !member.state().isLive())
                 .orElse(true);
     }
 

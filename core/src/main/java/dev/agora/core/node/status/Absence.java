@@ -4,7 +4,6 @@ import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.Member;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import java.util.Optional;
 
 /**
@@ -52,7 +51,7 @@ record Absence(Member member, Sign sign, Optional<String> evidence, boolean mayB
             case SUSPECT -> Optional.of(silence("it does not answer", ""));
             case DOWN -> Optional.of(silence("it is down", lastResort()));
             case STOPPED ->
-                Optional.of("it was stopped; start it again" + lastResort()).filter(_ -> !isFrontEnd());
+                Optional.of("it was stopped; start it again" + lastResort()).filter(_ -> member.hasReplica());
             case LEFT -> Optional.empty();
         };
         boolean isAlive = member.state() == MemberState.ALIVE;
@@ -77,19 +76,15 @@ record Absence(Member member, Sign sign, Optional<String> evidence, boolean mayB
     }
 
     private String lastResort() {
-        return isFrontEnd()
-                ? ". It is a front end, and is forgotten unless it comes back"
-                : lastResort(member.id(), hasLeader);
+        return member.hasReplica()
+                ? lastResort(member.id(), hasLeader)
+                : ". It is a front end, and is forgotten unless it comes back";
     }
 
     private static String lastResort(NodeId node, boolean hasLeader) {
         return hasLeader
                 ? ". If it is gone for good, take it out with 'agora cluster remove " + node + "'"
                 : ". If a majority is gone for good, see 'agora cluster recover'";
-    }
-
-    private boolean isFrontEnd() {
-        return member.metadata().replica() == ReplicaKind.NONE;
     }
 
     private boolean isStarting() {

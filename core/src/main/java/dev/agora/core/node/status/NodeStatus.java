@@ -14,7 +14,6 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.notify.PositionNotifier;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.raft.log.LogStatus;
@@ -160,7 +159,7 @@ public record NodeStatus(
         vitals.of(member.id()).ifPresent(told -> entry.set("vitals", told));
         entry.put("coordinator", member.metadata().coordinator().brief());
         entry.put("coordinatorReason", coordinatorReason(member));
-        if (member.metadata().replica() != ReplicaKind.NONE) {
+        if (member.hasReplica()) {
             entry.put("appliedIndex", member.metadata().appliedIndex());
         }
         membership.silence(member).ifPresent(silence -> entry.put("phi", Math.round(silence.phi() * 10) / 10.0));

@@ -4,7 +4,6 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.Records;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.RatisLog;
@@ -197,7 +196,7 @@ public final class ServingReplica {
     /** Settles which cluster may serve, and returns its live replicas that keep up. Another one with the same key would bounce the mail of this node's users. */
     private List<NodeId> replicas(MembershipView view) {
         List<Member> live = view.withOtherClusters().live().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
+                .filter(Member::hasReplica)
                 .toList();
         List<ClusterId> inSight = live.stream()
                 .flatMap(member -> member.metadata().cluster().stream())

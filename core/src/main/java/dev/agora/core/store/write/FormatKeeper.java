@@ -5,7 +5,6 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.runtime.Lane;
@@ -97,9 +96,8 @@ public final class FormatKeeper implements AutoCloseable {
         LogStatus status = replicated.status();
         MembershipView view = membership.view();
         // A front end that is away may never return. If it does, it finds the new format and serves nobody.
-        Stream<NodeId> frontEnds = view.live().stream()
-                .filter(member -> member.metadata().replica() == ReplicaKind.NONE)
-                .map(Member::id);
+        Stream<NodeId> frontEnds =
+                view.live().stream().filter(member -> !member.hasReplica()).map(Member::id);
         List<NodeId> group =
                 Stream.concat(status.replicas().stream(), frontEnds).distinct().toList();
         Map<NodeId, Integer> announced = view.members().stream()
