@@ -1,5 +1,6 @@
 package dev.agora.core.search;
 
+import java.util.BitSet;
 import java.util.regex.Pattern;
 
 /**
@@ -10,6 +11,11 @@ final class OpaqueFields {
     private static final Pattern FIELDS = Pattern.compile(
             "(?i)(?:dkim|domainkey|arc|autocrypt|ironport|ui-outboundreport|x-(?:google|gm|sg|ymail|message-info)"
                     + "|x-(?:microsoft|ms-exchange)-antispam)(?:-|$)");
+
+    /** RFC 4648 §4 and §5. A table, because the processor cannot predict comparisons of random letters. */
+    private static final BitSet BASE64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=_-"
+            .chars()
+            .collect(BitSet::new, BitSet::set, BitSet::or);
 
     /** A shorter run of the letters of Base64 may be a word. */
     private static final int SHORTEST_RUN = 24;
@@ -30,17 +36,12 @@ final class OpaqueFields {
         StringBuilder text = new StringBuilder();
         int run = 0;
         for (int at = 0; at <= value.length(); at++) {
-            if (at == value.length() || !isBase64(value.charAt(at))) {
+            if (at == value.length() || !BASE64.get(value.charAt(at))) {
                 text.append(at - run < SHORTEST_RUN ? value.substring(run, at) : " ");
                 text.append(value, at, Math.min(at + 1, value.length()));
                 run = at + 1;
             }
         }
         return text.toString();
-    }
-
-    /** RFC 4648 §4 and §5. */
-    private static boolean isBase64(char letter) {
-        return letter < 0x80 && (Character.isLetterOrDigit(letter) || "+/=_-".indexOf(letter) >= 0);
     }
 }

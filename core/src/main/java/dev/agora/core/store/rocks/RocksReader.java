@@ -64,8 +64,8 @@ final class RocksReader implements StateReader {
 
     @Override
     public List<byte @Nullable []> getAll(Table table, List<byte[]> keys) {
-        if (keys.isEmpty()) {
-            return List.of(); // RocksDB insists on a key.
+        if (keys.size() <= 1) { // RocksDB insists on a key, and reads a single one quicker.
+            return keys.isEmpty() ? List.of() : Collections.singletonList(get(table, keys.getFirst()));
         }
         if (KeyRun.isRun(keys)) {
             return KeyRun.read(this, table, keys);
