@@ -3,7 +3,6 @@ package dev.agora.core.mime;
 import com.google.protobuf.ByteString;
 import dev.agora.core.wireformat.mime.SummaryRecord;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -74,16 +73,19 @@ public final class EncodedSummary {
         return hasHeader() ? Optional.of(behindPrefix(record().getHeader())) : Optional.empty();
     }
 
-    /** Whether {@link #fields} gives the {@link ListedFields}. Such a summary is whole. */
+    /** Whether {@link #fields()} gives the {@link ListedFields}. Such a summary is whole. */
     public boolean hasListedFields() {
         return hasHeader() || record().hasListedFields();
     }
 
-    /** A header that has all the message's fields of these names, and may have others; empty when only the message has that. */
-    public Optional<MessageBytes> fields(Collection<String> names) {
-        return record().hasListedFields() && ListedFields.include(names)
-                ? Optional.of(behindPrefix(record().getListedFields()))
-                : header();
+    /** The header fields that it has: the {@link ListedFields}, or all. Empty when it has none. */
+    public Optional<MessageBytes> fields() {
+        return record().hasListedFields() ? Optional.of(behindPrefix(record().getListedFields())) : header();
+    }
+
+    /** A header that has all the message's fields of this name, and may have others; empty when only the message has that. */
+    public Optional<MessageBytes> fields(String name) {
+        return ListedFields.include(name) ? fields() : header();
     }
 
     private MessageBytes behindPrefix(ByteString fields) {

@@ -17,7 +17,7 @@ public final class MimeFuzz {
         List<String> names = List.of("To", "Subject");
         String fields = HeaderBlock.of(message).fields(names::contains).toString();
         if (new EncodedSummary(summary.encodeWithListedFields(message))
-                .fields(names)
+                .fields()
                 .filter(stored -> !HeaderBlock.of(stored)
                         .fields(names::contains)
                         .toString()

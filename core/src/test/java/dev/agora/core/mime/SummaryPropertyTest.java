@@ -87,7 +87,7 @@ class SummaryPropertyTest {
             EncodedSummary stored = new EncodedSummary(
                     Summary.of(arrived).encodeWithListedFields(arrived), PREFIX.getBytes(StandardCharsets.US_ASCII));
 
-            assertThat(HeaderBlock.of(stored.fields(names).orElseThrow()).fields(isNamed))
+            assertThat(HeaderBlock.of(stored.fields().orElseThrow()).fields(isNamed))
                     .as(message)
                     .hasToString(HeaderBlock.of(SampleMessages.bytes(PREFIX + message))
                             .fields(isNamed)

@@ -16,6 +16,9 @@ final class SearchAndCreate implements Row {
     /** As a mail program's search box asks. */
     private static final String IN_LIST = "SEARCH OR SUBJECT " + WORD + " FROM herald";
 
+    /** The index knows the words of an address, but not that they stand together. */
+    private static final String BY_ADDRESS = "SEARCH TEXT news@herald.example";
+
     /** As a mail program looks for a message that it has appended. */
     private static final String BY_ID = "SEARCH HEADER Message-ID <" + WORD + "@herald.example>";
 
@@ -31,7 +34,14 @@ final class SearchAndCreate implements Row {
     }
 
     /** Milliseconds of the first search, while the index is behind, and of later ones; mailboxes created in a second. */
-    private record Found(double first, double search, double inList, double byId, double byKeyword, double create) {}
+    private record Found(
+            double first,
+            double search,
+            double inList,
+            double byAddress,
+            double byId,
+            double byKeyword,
+            double create) {}
 
     @Override
     public List<Figure> measure(Stage stage) throws Exception {
@@ -42,6 +52,7 @@ final class SearchAndCreate implements Row {
                 Figure.of(what + ", right after their delivery", "ms", theirs.first(), ours.first(), Bar.NONE),
                 Figure.of(what + ", later", "ms", theirs.search(), ours.search(), Bar.atMost(ours.search(), 20, "ms")),
                 Figure.of("`SEARCH OR SUBJECT … FROM …`, later", "ms", theirs.inList(), ours.inList(), Bar.NONE),
+                Figure.of("`SEARCH TEXT` for an address, later", "ms", theirs.byAddress(), ours.byAddress(), Bar.NONE),
                 Figure.of("`SEARCH HEADER Message-ID …`, later", "ms", theirs.byId(), ours.byId(), Bar.NONE),
                 Figure.of("`SEARCH KEYWORD …`, later", "ms", theirs.byKeyword(), ours.byKeyword(), Bar.NONE),
                 Figure.of(
@@ -71,6 +82,7 @@ final class SearchAndCreate implements Row {
             stage.pass(stage.scale().warmUp());
             double inText = median(session, IN_TEXT, messages / RARITY);
             double inList = median(session, IN_LIST, messages);
+            double byAddress = median(session, BY_ADDRESS, messages);
             double byId = median(session, BY_ID, 0);
             session.command("STORE 1:" + messages / RARITY + " +FLAGS.SILENT ($Work)");
             double byKeyword = median(session, BY_KEYWORD, messages / RARITY);
@@ -84,6 +96,7 @@ final class SearchAndCreate implements Row {
                     first.median(),
                     inText,
                     inList,
+                    byAddress,
                     byId,
                     byKeyword,
                     stage.scale().created() * SECOND_MILLIS / create.median());

@@ -368,7 +368,7 @@ public final class QueryRun {
 
     private boolean hasHeader(EmailFilter.HasHeader wanted) {
         MessageRead read = summary()
-                .flatMap(stored -> stored.fields(List.of(wanted.name())))
+                .flatMap(stored -> stored.fields(wanted.name()))
                 .<MessageRead>map(header -> new MessageRead.Found(header, false))
                 .orElseGet(() -> bytes.get(place));
         if (read instanceof MessageRead.Unavailable(String reason)) {

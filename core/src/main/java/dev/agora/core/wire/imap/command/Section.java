@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.command;
 
+import dev.agora.core.mime.ListedFields;
 import java.util.List;
 
 /**
@@ -8,8 +9,9 @@ import java.util.List;
  * @param part numbers of the part, {@code 1.2}; empty for the message
  * @param text what of it
  * @param fields names of header fields as given, for {@link Text#HEADER_FIELDS} and {@link Text#HEADER_FIELDS_NOT}
+ * @param areListed whether all those are {@link ListedFields}; kept here, because it is asked for each message
  */
-public record Section(List<Integer> part, Text text, List<String> fields) {
+public record Section(List<Integer> part, Text text, List<String> fields, boolean areListed) {
     /** The whole message. */
     public static final Section WHOLE = new Section(List.of(), Text.ALL, List.of());
 
@@ -17,6 +19,11 @@ public record Section(List<Integer> part, Text text, List<String> fields) {
     public Section {
         part = List.copyOf(part);
         fields = List.copyOf(fields);
+    }
+
+    /** The section that a client has named. */
+    public Section(List<Integer> part, Text text, List<String> fields) {
+        this(part, text, fields, fields.stream().allMatch(ListedFields::include));
     }
 
     /** The piece of a part that a section names. */

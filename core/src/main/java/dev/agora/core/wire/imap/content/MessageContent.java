@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.content;
 import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.HeaderBlock;
+import dev.agora.core.mime.ListedFields;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.PartStructure;
@@ -62,29 +63,33 @@ public final class MessageContent {
         return bytes;
     }
 
-    /** A header that has all its fields of these names. */
-    HeaderBlock fields(List<String> names) {
-        return HeaderBlock.of(Optional.ofNullable(summary)
-                .flatMap(stored -> stored.fields(names))
-                .orElseGet(this::message));
+    /** A header that has all its fields of this name. */
+    HeaderBlock fields(String name) {
+        return ListedFields.include(name) ? listedFields() : header();
+    }
+
+    private HeaderBlock listedFields() {
+        return HeaderBlock.of(storedFields().orElseGet(this::message));
+    }
+
+    private HeaderBlock header() {
+        return HeaderBlock.of(beginning());
     }
 
     /** The message at least up to its body. */
     private MessageBytes beginning() {
-        return storedHeader().orElseGet(this::message);
+        return Optional.ofNullable(summary).flatMap(EncodedSummary::header).orElseGet(this::message);
     }
 
-    /** Its header, if the summary has it. */
-    Optional<MessageBytes> storedHeader() {
-        return Optional.ofNullable(summary).flatMap(EncodedSummary::header);
+    /** The header fields that the summary has: all, or the {@link ListedFields}. Empty for a summary without any. */
+    Optional<MessageBytes> storedFields() {
+        return Optional.ofNullable(summary).flatMap(EncodedSummary::fields);
     }
 
     /** Its envelope. */
     public Envelope envelope() {
         if (envelope == null) {
-            envelope = summary != null && summary.isWhole()
-                    ? summary.envelope()
-                    : Envelope.of(HeaderBlock.of(beginning()));
+            envelope = summary != null && summary.isWhole() ? summary.envelope() : Envelope.of(header());
         }
         return envelope;
     }
@@ -109,8 +114,8 @@ public final class MessageContent {
         if (section.part().isEmpty()) {
             return switch (section.text()) {
                 case ALL -> Optional.of(Slice.of(message()));
-                case HEADER_FIELDS -> Optional.of(select(fields(section.fields()), section));
-                case HEADER_FIELDS_NOT -> Optional.of(select(HeaderBlock.of(beginning()), section));
+                case HEADER_FIELDS -> Optional.of(select(section.areListed() ? listedFields() : header(), section));
+                case HEADER_FIELDS_NOT -> Optional.of(select(header(), section));
                 case HEADER -> Optional.of(new MimePart(beginning(), structure()).header());
                 case TEXT, MIME -> ofMessage(structure(), section);
             };

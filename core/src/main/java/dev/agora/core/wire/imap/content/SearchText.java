@@ -11,6 +11,7 @@ import dev.agora.core.search.MessageText;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class SearchText {
     private static final int MOST_FIELDS = 64;
     private static final Pattern MARKS = Pattern.compile("[\"<>()]");
-    private static final char SOFT_HYPHEN = 0xAD;
-    private static final Pattern BLANKS = Pattern.compile("[ \\t]{2,}+|\\t");
+    private static final String SOFT_HYPHEN = Character.toString(0xAD);
 
     private final MessageContent content;
     private @Nullable String body;
@@ -50,7 +50,7 @@ final class SearchText {
     }
 
     private boolean isWritten(String field, String wanted) {
-        HeaderBlock header = content.fields(List.of(field));
+        HeaderBlock header = content.fields(field);
         return Turns.whole(() -> header.values(field, MOST_FIELDS).stream().anyMatch(value -> holds(value, wanted)));
     }
 
@@ -93,9 +93,10 @@ final class SearchText {
     }
 
     boolean contains(Wanted text) {
-        // A name or an address is mostly in the header, which spares the file of a large message.
-        return content.storedHeader()
-                        .filter(header -> headersContain(MimePart.of(header), text))
+        // A name or an address is mostly in the fields of the summary, which spares reading the message.
+        // A text of several lines is not looked for there, for other fields may stand between them in the message.
+        return content.storedFields()
+                        .filter(fields -> !text.inHeader.contains("\n") && headersContain(MimePart.of(fields), text))
                         .isPresent()
                 || headersContain(content.root(), text)
                 || bodyContains(text);
@@ -125,18 +126,26 @@ final class SearchText {
 
     /** Header text with one blank between words: mail programs fold a line with a tab or with several blanks. */
     private static String line(String text) {
-        return BLANKS.matcher(LinearText.folded(text)).replaceAll(" ");
+        return withSingleBlanks(LinearText.folded(text), letter -> letter == ' ' || letter == '\t');
     }
 
     /** Body text with one blank between words, wherever its lines were broken, and without soft hyphens. */
     private static String flowing(String text) {
-        char[] letters = LinearText.folded(text).toCharArray();
+        return withSingleBlanks(
+                LinearText.folded(text).replace(SOFT_HYPHEN, ""),
+                letter -> Character.isWhitespace(letter) || Character.isSpaceChar(letter));
+    }
+
+    /** A regular expression took a sixth of the time of searching a message. */
+    private static String withSingleBlanks(String text, IntPredicate isBlank) {
+        char[] letters = text.toCharArray();
         int length = 0;
         for (char letter : letters) {
             boolean isPrintableAscii = letter > ' ' && letter <= '~';
-            boolean isBlank = !isPrintableAscii && (Character.isWhitespace(letter) || Character.isSpaceChar(letter));
-            if (isBlank ? length == 0 || letters[length - 1] != ' ' : letter != SOFT_HYPHEN) {
-                letters[length++] = isBlank ? ' ' : letter;
+            if (isPrintableAscii || !isBlank.test(letter)) {
+                letters[length++] = letter;
+            } else if (length == 0 || letters[length - 1] != ' ') {
+                letters[length++] = ' ';
             }
         }
         return new String(letters, 0, length);

@@ -90,7 +90,7 @@ public final class FetchWriter {
 
     private static Need need(Section ofMessage) {
         return switch (ofMessage.text()) {
-            case HEADER_FIELDS -> ListedFields.include(ofMessage.fields()) ? Need.LISTED_FIELDS : Need.HEADER;
+            case HEADER_FIELDS -> ofMessage.areListed() ? Need.LISTED_FIELDS : Need.HEADER;
             case HEADER, HEADER_FIELDS_NOT -> Need.HEADER;
             case ALL, TEXT, MIME -> Need.MESSAGE;
         };

@@ -115,7 +115,7 @@ final class EmailContent {
     List<HeaderField> fields(String name) {
         return fields != null || stored == null || stored.hasHeader()
                 ? fields()
-                : stored.fields(List.of(name))
+                : stored.fields(name)
                         .map(listed -> HeaderBlock.of(listed).fields())
                         .orElseGet(this::fields);
     }

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searching one message: number 5 of 8, UID 50. */
@@ -142,6 +143,7 @@ class SearchMatcherTest {
                 "BCC \"friends:\"",
                 "HEADER Comments \"with a tab\"",
                 "TEXT \"with a tab\"",
+                "TEXT \"with \t  a tab\"",
                 "TEXT \"old letter\"",
                 "BODY forwarded",
                 "TEXT bob TEXT \"café\"",
@@ -227,6 +229,28 @@ class SearchMatcherTest {
                         "FROM \"jürgen <juergen@\" TO bob NOT CC bob SUBJECT \"köln\" SENTON 31-Jan-2026",
                         () -> content))
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'juergen@example.org', true, 0",
+        "'subject: grüße aus', true, 0",
+        "'with a tab', true, 1",
+        "'überraschung', true, 1",
+        "'nowhere', false, 1",
+        "'friends:;\ncomments', true, 1",
+        "'friends:;\ncontent-type', false, 1"
+    })
+    void readsTheMessageOnlyForATextThatItsListedFieldsLack(String text, boolean isThere, int reads) {
+        MessageBytes message = MessageBytes.of(MESSAGE.getBytes(StandardCharsets.ISO_8859_1));
+        EncodedSummary summary = new EncodedSummary(Summary.of(message).encodeWithListedFields(message));
+        MessageContent content = MessageContent.of(summary, () -> {
+            loads.incrementAndGet();
+            return message;
+        });
+
+        assertThat(new SearchText(content).contains(SearchText.Wanted.of(text))).isEqualTo(isThere);
+        assertThat(loads).hasValue(reads);
     }
 
     @ParameterizedTest
