@@ -2,7 +2,6 @@ package dev.agora.core.push;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.google.protobuf.ByteString;
-import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.NodeId;
@@ -61,11 +60,7 @@ final class PushRoutes {
         MembershipView view = membership.view();
         NodeId self = view.self().id();
         List<NodeId> nodes = Stream.concat(
-                        Stream.of(self),
-                        view.livePeers().stream()
-                                .filter(Member::hasReplica)
-                                .map(Member::id)
-                                .sorted())
+                        Stream.of(self), view.otherReplicas().stream().sorted())
                 .toList();
         NodeId known = routes.get(service, _ -> self);
         int turn = Math.max(0, nodes.indexOf(known));

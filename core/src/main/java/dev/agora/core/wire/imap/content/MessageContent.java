@@ -65,7 +65,9 @@ public final class MessageContent {
 
     /** A header that has all its fields of this name. */
     HeaderBlock fields(String name) {
-        return ListedFields.include(name) ? listedFields() : header();
+        return HeaderBlock.of(Optional.ofNullable(summary)
+                .flatMap(stored -> stored.fields(name))
+                .orElseGet(this::message));
     }
 
     private HeaderBlock listedFields() {
