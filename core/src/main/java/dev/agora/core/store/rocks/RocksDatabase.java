@@ -51,6 +51,9 @@ final class RocksDatabase {
     /** One flush and two compactions. One that moves messages may take hours, and writes stop when all other tables wait for it (ADR 103). */
     private static final int BACKGROUND_JOBS = 3;
 
+    /** Files go to the disk in such pieces while they are written. A flush would bring it 200 MB at once, and the Raft log would wait behind them (ADR 32). */
+    private static final long WRITEBACK_BYTES = 1024 * 1024;
+
     private final Path path;
     private final SpaceWait space;
     private final DBOptions options;
@@ -66,6 +69,12 @@ final class RocksDatabase {
     /** Users plus one while open; {@link #CLOSED} when ended. */
     private final AtomicInteger users = new AtomicInteger(1);
 
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private volatile boolean isClosing;
+
+    private volatile @Nullable String damage; // Set by whoever meets it.
+    private volatile @Nullable String writeFailure; // Set by the applying thread.
+
     private RocksDatabase(Path path, SpaceWait space) throws RocksDBException {
         this.path = path;
         this.space = space;
@@ -78,6 +87,8 @@ final class RocksDatabase {
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(REPORT_BYTES)
                 .setStatsDumpPeriodSec(0)
+                .setBytesPerSync(WRITEBACK_BYTES)
+                .setWalBytesPerSync(WRITEBACK_BYTES)
                 .setMaxOpenFiles(OpenFiles.mostForStore())
                 .setMaxTotalWalSize(TableOptions.UNFLUSHED_BYTES);
         this.tables = new TableOptions();
@@ -324,12 +335,6 @@ final class RocksDatabase {
             log.warn("the store is still read {} s after it was closed; it ends with its last reader", END_SECONDS);
         }
     }
-
-    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    private volatile boolean isClosing;
-
-    private volatile @Nullable String damage; // Set by whoever meets it.
-    private volatile @Nullable String writeFailure; // Set by the applying thread.
 
     private boolean enter() {
         while (true) {
