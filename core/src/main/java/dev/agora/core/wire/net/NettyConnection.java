@@ -15,7 +15,6 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -52,7 +51,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
     private @Nullable ConnectionHandler handler;
 
     /** Owned by the serial thread; null while there is nothing to send. */
-    private @Nullable ByteArrayOutputStream gathered;
+    private @Nullable ByteBuf gathered;
 
     /** Owned by the serial thread: whether anything was sent since the last read. */
     private boolean hasAnswered;
@@ -137,28 +136,12 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
     @Override
     public void send(byte[] bytes) {
-        if (isClosing || bytes.length == 0) {
-            return;
-        }
-        ByteArrayOutputStream buffer = gathered;
-        if (bytes.length >= GATHER_BYTES) {
-            flush();
-            write(ByteBuffer.wrap(bytes));
-            return;
-        }
-        if (buffer == null) {
-            buffer = new ByteArrayOutputStream(Math.max(256, bytes.length));
-            gathered = buffer;
-        }
-        buffer.writeBytes(bytes);
-        if (buffer.size() >= GATHER_BYTES) {
-            flush();
-        }
+        send(ByteBuffer.wrap(bytes));
     }
 
     @Override
     public void send(ByteBuffer bytes) {
-        if (isClosing) {
+        if (isClosing || !bytes.hasRemaining()) {
             return;
         }
         if (bytes.remaining() >= GATHER_BYTES) {
@@ -166,17 +149,20 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
             write(bytes);
             return;
         }
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.duplicate().get(copy);
-        send(copy);
+        if (gathered == null) {
+            gathered = Unpooled.buffer(bytes.remaining()); // On the heap, so it needs no release.
+        }
+        if (gathered.writeBytes(bytes.duplicate()).readableBytes() >= GATHER_BYTES) {
+            flush();
+        }
     }
 
     @Override
     public void flush() {
-        ByteArrayOutputStream buffer = gathered;
+        ByteBuf buffer = gathered;
         if (buffer != null) {
             gathered = null;
-            write(ByteBuffer.wrap(buffer.toByteArray()));
+            write(buffer.nioBuffer());
         }
     }
 
@@ -428,10 +414,10 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
         /** Sends what was gathered and asks for the next bytes; the usual short answer wakes the event loop once for both. */
         private void answerAndRead() {
-            ByteArrayOutputStream answer = gathered;
+            ByteBuf answer = gathered;
             if (answer != null && compression == null && outbox.hasRoom()) {
                 gathered = null;
-                var _ = outbox.add(ByteBuffer.wrap(answer.toByteArray()));
+                var _ = outbox.add(answer.nioBuffer());
             } else {
                 flush();
             }
