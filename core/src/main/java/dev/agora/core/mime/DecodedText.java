@@ -1,5 +1,6 @@
 package dev.agora.core.mime;
 
+import dev.agora.core.model.LinearText;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -78,12 +79,7 @@ public final class DecodedText {
 
     /** Whether a text has only characters of US-ASCII. */
     public static boolean isAscii(String octets) {
-        for (int at = 0; at < octets.length(); at++) {
-            if (octets.charAt(at) >= 0x80) {
-                return false;
-            }
-        }
-        return true;
+        return LinearText.isWithin(StandardCharsets.US_ASCII, octets);
     }
 
     /** Of the characters beyond US-ASCII. */

@@ -105,11 +105,7 @@ public final class HeaderBlock {
             String name = name(starts[index], next);
             int value = name.isEmpty() ? -1 : valueOf(name, starts[index], next);
             if (value >= 0) {
-                int end = Lines.endBefore(bytes, next, value);
-                fields.add(new HeaderField(
-                        name,
-                        Slice.of(bytes, value, Math.min(end, value + LONGEST_VALUE))
-                                .toString()));
+                fields.add(field(name, value, next));
             }
         }
         return fields;
@@ -135,7 +131,7 @@ public final class HeaderBlock {
         for (int index = starts.length - 2; index >= 0; index--) {
             int value = valueOf(name, starts[index], starts[index + 1]);
             if (value >= 0) {
-                return Optional.of(unfolded(value, starts[index + 1]));
+                return Optional.of(field(name, value, starts[index + 1]).value());
             }
         }
         return Optional.empty();
@@ -148,21 +144,16 @@ public final class HeaderBlock {
             int next = starts[index + 1];
             int value = valueOf(name, starts[index], next);
             if (value >= 0) {
-                values.add(unfolded(value, next));
+                values.add(field(name, value, next).value());
             }
         }
         return values;
     }
 
-    private String unfolded(int from, int to) {
-        int bounded = Math.min(to, from + LONGEST_VALUE);
-        StringBuilder value = new StringBuilder(bounded - from);
-        for (int at = from; at < bounded; at++) {
-            if (bytes.at(at) != '\r' && bytes.at(at) != '\n' && bytes.at(at) != 0) {
-                value.append((char) (bytes.at(at) & 0xFF));
-            }
-        }
-        return value.toString().strip();
+    /** The field whose value begins at {@code value}, and ends with the line before {@code next}. */
+    private HeaderField field(String name, int value, int next) {
+        int last = Math.min(Lines.endBefore(bytes, next, value), value + LONGEST_VALUE);
+        return new HeaderField(name, Slice.of(bytes, value, last).toString());
     }
 
     private String name(int field, int next) {

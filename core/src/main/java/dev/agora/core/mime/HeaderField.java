@@ -9,6 +9,13 @@ package dev.agora.core.mime;
 public record HeaderField(String name, String raw) {
     /** The value on one line, trimmed. */
     public String value() {
-        return raw.replace("\r", "").replace("\n", "").replace("\0", "").strip();
+        char[] letters = raw.toCharArray();
+        int length = 0;
+        for (char letter : letters) {
+            if (letter != '\r' && letter != '\n' && letter != 0) {
+                letters[length++] = letter;
+            }
+        }
+        return new String(letters, 0, length).strip();
     }
 }

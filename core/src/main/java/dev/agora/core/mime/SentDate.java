@@ -41,7 +41,7 @@ public final class SentDate {
 
     /** The day, in the zone it was written in (RFC 9051 §6.4.4). */
     public static Optional<LocalDate> day(String field) {
-        return day(DAY.matcher(plain(field)));
+        return dateTime(field).map(OffsetDateTime::toLocalDate);
     }
 
     private static Optional<LocalDate> day(Matcher matcher) {

@@ -1,5 +1,7 @@
 package dev.agora.core.model;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -34,13 +36,13 @@ public final class LinearText {
 
     /** With letters and their accents as one character, where Unicode has one (NFC). */
     public static String composed(String text) {
-        // Most mail has no character from the first accent on, and all before that are composed (UAX #15 §9).
-        for (int at = 0; at < text.length(); at++) {
-            if (text.charAt(at) >= FIRST_MARK) {
-                return normalized(text, Normalizer.Form.NFC);
-            }
-        }
-        return text;
+        // Most mail is within Latin-1, which is always composed (UAX #15 §1.3).
+        return isWithin(StandardCharsets.ISO_8859_1, text) ? text : normalized(text, Normalizer.Form.NFC);
+    }
+
+    /** Whether a charset has all characters of a text. For US-ASCII and Latin-1 the JDK copies and compares many at a time, which is quicker than a loop. */
+    public static boolean isWithin(Charset charset, String text) {
+        return text.equals(new String(text.getBytes(charset), charset));
     }
 
     /** In a normal form of UAX #15. In a long text, a heap of more than {@value #MOST_MARKS} accents on one letter is ordered only in parts. */

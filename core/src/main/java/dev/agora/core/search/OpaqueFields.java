@@ -1,6 +1,5 @@
 package dev.agora.core.search;
 
-import java.util.BitSet;
 import java.util.regex.Pattern;
 
 /**
@@ -13,12 +12,16 @@ final class OpaqueFields {
                     + "|x-(?:microsoft|ms-exchange)-antispam)(?:-|$)");
 
     /** RFC 4648 §4 and §5. A table, because the processor cannot predict comparisons of random letters. */
-    private static final BitSet BASE64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=_-"
-            .chars()
-            .collect(BitSet::new, BitSet::set, BitSet::or);
+    private static final boolean[] BASE64 = new boolean[128];
 
     /** A shorter run of the letters of Base64 may be a word. */
     private static final int SHORTEST_RUN = 24;
+
+    static {
+        for (char letter = 0; letter < BASE64.length; letter++) {
+            BASE64[letter] = Character.isLetterOrDigit(letter) || "+/=_-".indexOf(letter) >= 0;
+        }
+    }
 
     private OpaqueFields() {}
 
@@ -33,15 +36,18 @@ final class OpaqueFields {
             return value;
         }
         // A regular expression took a fifth of the time of indexing a message.
-        StringBuilder text = new StringBuilder();
+        char[] letters = value.toCharArray();
+        int length = 0;
         int run = 0;
-        for (int at = 0; at <= value.length(); at++) {
-            if (at == value.length() || !BASE64.get(value.charAt(at))) {
-                text.append(at - run < SHORTEST_RUN ? value.substring(run, at) : " ");
-                text.append(value, at, Math.min(at + 1, value.length()));
-                run = at + 1;
+        for (char letter : letters) {
+            run = letter < BASE64.length && BASE64[letter] ? run + 1 : 0;
+            if (run < SHORTEST_RUN) {
+                letters[length++] = letter;
+            } else if (run == SHORTEST_RUN) {
+                length -= SHORTEST_RUN - 1;
+                letters[length++] = ' ';
             }
         }
-        return text.toString();
+        return new String(letters, 0, length);
     }
 }

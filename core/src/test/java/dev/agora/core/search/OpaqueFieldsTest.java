@@ -12,6 +12,7 @@ class OpaqueFieldsTest {
         "DKIM-Signature, 'd=example.org; b=K1nQzPj0xW7v+Lm3Tq9/Yb5R;', 'd=example.org;  ;'",
         "arc-seal, 'K1nQzPj0xW7v_Lm3Tq9-Yb5R', ' '",
         "Autocrypt, 'K1nQzPj0xW7v+Lm3Tq9/Yb5 é', 'K1nQzPj0xW7v+Lm3Tq9/Yb5 é'",
+        "ARC-Seal, 'a K1nQzPj0xW7v+Lm3Tq9/Yb5Rxx;K1nQzPj0xW7v+Lm3Tq9/Yb5R b', 'a  ;  b'",
         "X-Gm-Message-State, '', ''",
         "Archived-At, K1nQzPj0xW7v+Lm3Tq9/Yb5R, K1nQzPj0xW7v+Lm3Tq9/Yb5R",
         "X-Gmail-Labels, K1nQzPj0xW7v+Lm3Tq9/Yb5R, K1nQzPj0xW7v+Lm3Tq9/Yb5R"
