@@ -114,6 +114,11 @@ public final class UidSet {
         return size() <= most ? this : new UidSet(uids.limit(most));
     }
 
+    /** The largest ones, at most {@code most}, which is 1 or more. */
+    public UidSet last(int most) {
+        return size() <= most ? this : within(at(size() - most + 1).value(), Uid.MAX);
+    }
+
     /** The UIDs, ascending. */
     public PrimitiveIterator.OfLong iterator() {
         var raw = uids.getIntIterator();

@@ -57,6 +57,13 @@ public final class FoundEmails implements LongPredicate {
         return emails.getLongSizeInBytes() + (long) ID_OCTETS * latest.size();
     }
 
+    /** These, and all messages beyond those that {@code listed} names one by one. */
+    FoundEmails orOutside(FoundEmails listed) {
+        Roaring64Bitmap leftOut =
+                isOthers ? Roaring64Bitmap.and(listed.emails, emails) : Roaring64Bitmap.andNot(listed.emails, emails);
+        return new FoundEmails(leftOut, true, List.of());
+    }
+
     byte[] emails() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {

@@ -10,6 +10,7 @@ import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.SoleTask;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.UnavailableException;
@@ -44,6 +45,7 @@ import org.apache.lucene.index.IndexFormatTooNewException;
 import org.apache.lucene.index.IndexFormatTooOldException;
 import org.apache.lucene.index.IndexNotFoundException;
 import org.apache.lucene.store.AlreadyClosedException;
+import org.apache.lucene.util.IOConsumer;
 import org.apache.lucene.util.ThreadInterruptedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,6 +82,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private final Store store;
     private final MessageSource source;
     private final Lane lane = new Lane("search");
+    private final SoleTask showing = new SoleTask(lane, () -> write(WordIndex::show));
     private final Ticker ticker = Ticker.system();
     /** Accounts that changed since the lane looked last; the applying thread adds to them. */
     private final Set<AccountId> changed = ConcurrentHashMap.newKeySet();
@@ -157,7 +160,10 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     @Override
     public TextHits holding(AccountId account, Words text, Duration timeout) {
         return ask(account, timeout, open -> open.holding(account, text))
-                .or(() -> askNow(begun -> begun.holdingOrMissing(account, text)))
+                .or(() -> {
+                    showing.plan(); // The search will ask again.
+                    return askNow(begun -> begun.holdingOrMissing(account, text));
+                })
                 .orElse(TextHits.UNKNOWN);
     }
 
@@ -354,11 +360,17 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     }
 
     private void save() {
+        write(open -> {
+            open.save();
+            open.show(); // The last searcher holds on to the files of parts that were merged.
+        });
+    }
+
+    private void write(IOConsumer<WordIndex> writing) {
         WordIndex open = index;
         if (open != null && open.isOpen()) {
             try {
-                open.save();
-                open.show(); // The last searcher holds on to the files of parts that were merged.
+                writing.accept(open);
             } catch (IOException failed) {
                 log.warn("the search index is not saved: {}", failed.toString());
             }

@@ -10,4 +10,9 @@ package dev.agora.core.search;
 public record TextHits(FoundEmails may, FoundEmails open) {
     /** Nothing is known. */
     public static final TextHits UNKNOWN = new TextHits(FoundEmails.ALL, FoundEmails.ALL);
+
+    /** Whether the index may lack messages, so that a later answer may leave fewer to be read. */
+    public boolean isIncomplete() {
+        return may.isOthers();
+    }
 }

@@ -347,15 +347,11 @@ final class WordIndex implements AutoCloseable {
         return new TextHits(found(account, List.of(WordQueries.any(Vocabulary.of(account), text, terms))), open);
     }
 
-    /** The same while messages are missing: all may have the text but those that are in without it. */
+    /** The same while messages are missing: each of those may have the text, and must be read. */
     TextHits holdingOrMissing(AccountId account, Words text) {
-        List<String> terms = terms(text);
-        if (terms.isEmpty()) {
-            return TextHits.UNKNOWN;
-        }
-        Roaring64Bitmap without = find(account, List.of()).ids;
-        without.andNot(find(account, List.of(WordQueries.any(Vocabulary.of(account), text, terms))).ids);
-        return new TextHits(new FoundEmails(without, true, List.of()), FoundEmails.ALL);
+        FoundEmails indexed = found(account, List.of()); // First, for more come in meanwhile.
+        TextHits hits = holding(account, text);
+        return new TextHits(hits.may().orOutside(indexed), hits.open().orOutside(indexed));
     }
 
     private static List<String> terms(Words text) {

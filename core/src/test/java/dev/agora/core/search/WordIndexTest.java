@@ -112,6 +112,26 @@ final class WordIndexTest {
     }
 
     @Test
+    void leavesMissingAndDoubtfulMessagesToBeRead() throws IOException {
+        try (WordIndex index = WordIndex.open(folder)) {
+            put(index, 1, "old cafe");
+            put(index, 2, "old café");
+            put(index, 3, "harbour");
+            index.put(ANNA, new EmailId(4), Instant.EPOCH, Optional.empty());
+            index.show();
+
+            TextHits word = index.holdingOrMissing(ANNA, new Words(Words.Field.BODY, "cafe"));
+            TextHits phrase = index.holdingOrMissing(ANNA, new Words(Words.Field.BODY, "old cafe"));
+
+            assertThat(word.isIncomplete()).isTrue();
+            assertThat(LongStream.rangeClosed(1, 5).filter(word.may())).containsExactly(1L, 2L, 4L, 5L);
+            assertThat(LongStream.rangeClosed(1, 5).filter(word.open())).containsExactly(2L, 4L, 5L);
+            assertThat(LongStream.rangeClosed(1, 5).filter(phrase.may().and(phrase.open())))
+                    .containsExactly(1L, 2L, 4L, 5L);
+        }
+    }
+
+    @Test
     void replacesAndRemovesMessages() throws IOException {
         try (WordIndex index = WordIndex.open(folder)) {
             put(index, 1, "old harbour");

@@ -2,8 +2,14 @@ package dev.agora.core.wire.imap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.core.security.Authenticator;
+import dev.agora.core.wire.imap.execute.ImapServices;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntPredicate;
@@ -15,11 +21,20 @@ import org.junit.jupiter.api.Test;
 class NarrowedSearchTest extends OneImapNode {
     private static final int MESSAGES = 120;
     private static final int DAYS = 20;
+    private static final int DAY_SECONDS = 86_400;
 
     private final Random random = new Random(1);
 
     /** A search key, and which message numbers it must find. */
     private record Key(String text, IntPredicate finds) {}
+
+    /** The clock stands at the end of the last day. */
+    @Override
+    ImapServices services(Authenticator anna) {
+        Sources sources =
+                new Sources(() -> Instant.parse("2020-01-21T00:00:00Z"), Ticker.system(), RandomSource.seeded(1));
+        return Loopback.services(node.mail, node.search, anna, sessions, sources);
+    }
 
     @Test
     void findsWhatALookAtEachMessageFinds() throws IOException {
@@ -51,6 +66,10 @@ class NarrowedSearchTest extends OneImapNode {
         return number % DAYS + 1;
     }
 
+    private static int ageSeconds(int number) {
+        return (DAYS - day(number)) * DAY_SECONDS + (number % 3 == 0 ? DAY_SECONDS : 1);
+    }
+
     private Key key(int depth) {
         if (depth == 0) {
             return leaf();
@@ -71,6 +90,8 @@ class NarrowedSearchTest extends OneImapNode {
                 new Key("BEFORE " + day + "-Jan-2020", number -> day(number) < day),
                 new Key("ON " + day + "-Jan-2020", number -> day(number) == day),
                 new Key(day + ":" + 5 * day, number -> number >= day && number <= 5 * day),
+                new Key("OLDER " + day * DAY_SECONDS, number -> ageSeconds(number) >= day * DAY_SECONDS),
+                new Key("YOUNGER " + day * DAY_SECONDS, number -> ageSeconds(number) <= day * DAY_SECONDS),
                 new Key("SEEN", number -> number % 2 == 0),
                 new Key("DELETED", number -> number % 7 == 0),
                 new Key("KEYWORD $odd", number -> number % 2 == 1));

@@ -3,17 +3,29 @@ package dev.agora.core.wire.imap.execute;
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.content.SearchContext;
 import dev.agora.core.wire.imap.content.SearchMatcher;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the messages of the selected mailbox that match a key. Confined to one command. */
 final class MessageSearch {
+    private static final Duration SHORTEST_ROUND = Duration.ofMillis(500);
+
+    /** A round also lasts so many times as long as asking the indexes took, however many keys and messages there are. */
+    private static final int ROUND_TIMES = 8;
+
+    /** Messages that are read between two looks at the time. */
+    private static final int PORTION = 400;
+
     private final Client client;
     private final SelectedMailbox mailbox;
     private @Nullable String unavailable;
@@ -46,33 +58,60 @@ final class MessageSearch {
         if (key.has(SearchKey.ModSeq.class)) {
             client.useCondstore();
         }
+        Instant now = client.services.sources().clock().instant().truncatedTo(ChronoUnit.MILLIS);
+        SearchScope scope = round(key, now, mailbox.uids(), true);
+        while (goesOn() && !scope.open().isEmpty()) {
+            scope = SearchScope.exactly(scope.sure()).or(round(key, now, scope.open(), false));
+        }
+        if (unavailable != null) {
+            client.out.tagged(tag, "NO [UNAVAILABLE] " + unavailable);
+        }
+        return Optional.of(scope.sure()).filter(_ -> goesOn());
+    }
+
+    private boolean goesOn() {
+        return unavailable == null && !client.connection.isClosing();
+    }
+
+    /**
+     * Asks the indexes, and reads the messages that they leave open. A search index that is behind catches up from the oldest message. Then a round reads from the
+     * newest one for a while, and leaves the rest open for the next round (ADR 123).
+     */
+    private SearchScope round(SearchKey key, Instant now, UidSet among, boolean isFirst) {
+        Ticker ticker = client.services.sources().ticker();
         try (Workspace hits = new Workspace(client.transport.roomToKeep(client.account()))) {
-            return matching(tag, key, new TextHints(client.services.search(), client.account(), hits));
+            long begun = ticker.nanos();
+            TextHints hints = new TextHints(client.services.search(), client.account(), hits, isFirst);
+            SearchScope scope = new SearchNarrowing(mailbox, hints, now).of(key, among);
+            long roundNanos = SHORTEST_ROUND.toNanos() + ROUND_TIMES * (ticker.nanos() - begun);
+            SearchMatcher matcher = matcher(key, now, hints);
+            do {
+                UidSet next = hints.areIncomplete() ? scope.open().last(PORTION) : scope.open();
+                scope = scope.afterReading(next, read(matcher, next));
+            } while (goesOn() && !scope.open().isEmpty() && ticker.nanos() - begun < roundNanos);
+            return scope;
         }
     }
 
-    private Optional<UidSet> matching(String tag, SearchKey key, TextHints hints) {
-        SearchScope scope = new SearchNarrowing(mailbox, hints).of(key, mailbox.uids());
+    private SearchMatcher matcher(SearchKey key, Instant now, TextHints hints) {
         SearchContext context = new SearchContext(
                 mailbox.uids().size(),
                 mailbox.uids().last(),
-                client.services.sources().clock().instant(),
+                now,
                 mailbox::isRecent,
                 mailbox.saved()::contains,
                 hints::of);
-        SearchMatcher matcher = new SearchMatcher(key, context, client.workspace());
+        return new SearchMatcher(key, context, client.workspace());
+    }
+
+    private UidSet read(SearchMatcher matcher, UidSet some) {
         UidSet.Builder found = new UidSet.Builder();
-        mailbox.withContents(scope.open(), message -> {
+        mailbox.withContents(some, message -> {
             if (matches(matcher, message)) {
                 found.add(message.row().uid().value());
             }
         });
-        if (unavailable != null) {
-            client.out.tagged(tag, "NO [UNAVAILABLE] " + unavailable);
-        }
-        return unavailable == null && !client.connection.isClosing()
-                ? Optional.of(found.build().or(scope.sure()))
-                : Optional.empty();
+        return found.build();
     }
 
     /** A message whose bytes are needed and not to be had matches nothing. */

@@ -18,18 +18,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Finds the {@link SearchScope} of a key: by UID, number, flag, date of arrival, the log of changes and the search index. Confined to one search. */
+/** Finds the {@link SearchScope} of a key: by UID, number, flag, date of arrival, the log of changes and the search index. Confined to one round of a search. */
 final class SearchNarrowing {
     /** A walk along the list of dates, the log of changes or the index of flags may cost half of reading all messages, and a search may have thousands of keys. */
     private static final int MOST_WALKS = 4;
 
     private final SelectedMailbox mailbox;
     private final TextHints hints;
+    private final Instant now;
     private int walks;
 
-    SearchNarrowing(SelectedMailbox mailbox, TextHints hints) {
+    /** {@code now} is in whole milliseconds, as dates of arrival are. */
+    SearchNarrowing(SelectedMailbox mailbox, TextHints hints, Instant now) {
         this.mailbox = mailbox;
         this.hints = hints;
+        this.now = now;
     }
 
     /** Narrows some messages of the selected mailbox down. */
@@ -50,14 +53,15 @@ final class SearchNarrowing {
             case SearchKey.ModSeq(long least) ->
                 atMost(least > 1 && mayWalk() ? mailbox.changedAmong(among, new Position(least - 1)) : among);
             case SearchKey.Date date when date.of() == SearchKey.Date.Of.INTERNAL -> ofReceived(range(date), among);
+            case SearchKey.Older(long seconds) ->
+                ofReceived(TimeRange.until(now.minusSeconds(seconds).plusMillis(1)), among);
+            case SearchKey.Younger(long seconds) -> ofReceived(TimeRange.since(now.minusSeconds(seconds)), among);
             case SearchKey.Header header -> ofText(HeaderHits.of(header, hints::of), among);
             case SearchKey.Body body -> ofText(hints.of(new Words(Words.Field.BODY, body.text())), among);
             case SearchKey.Text text -> ofText(hints.of(new Words(Words.Field.TEXT, text.text())), among);
             case SearchKey.Date _,
                     SearchKey.Larger _,
                     SearchKey.Smaller _,
-                    SearchKey.Older _,
-                    SearchKey.Younger _,
                     SearchKey.EmailIdentity _,
                     SearchKey.ThreadIdentity _ -> atMost(among);
         };
@@ -116,7 +120,7 @@ final class SearchNarrowing {
     }
 
     private SearchScope ofText(TextHits hits, UidSet among) {
-        UidSet may = mailbox.withEmails(hits.may()).and(among);
+        UidSet may = hits.equals(TextHits.UNKNOWN) ? among : mailbox.withEmails(among, hits.may());
         return hits.open().isEmpty() ? exactly(may) : atMost(may);
     }
 

@@ -3,7 +3,7 @@ package dev.agora.core.wire.imap.execute;
 import dev.agora.core.model.UidSet;
 
 /**
- * What is known of a search before any message is read. Pure.
+ * What is known so far of the result of a search. Pure.
  *
  * @param may the messages that can match
  * @param sure those of them that do
@@ -20,6 +20,11 @@ record SearchScope(UidSet may, UidSet sure) {
     /** The messages that must be read. */
     UidSet open() {
         return may.without(sure);
+    }
+
+    /** What is known once some of the open messages were read, of which {@code found} match. */
+    SearchScope afterReading(UidSet read, UidSet found) {
+        return new SearchScope(may.without(read).or(found), sure.or(found));
     }
 
     SearchScope and(SearchScope other) {

@@ -147,9 +147,11 @@ final class SelectedMailbox implements FlagIndex.Reader {
         return client.mail.receivedAmong(client.account(), id(), some, range);
     }
 
-    /** Those that a search of the account found. */
-    UidSet withEmails(FoundEmails emails) {
-        return client.mail.withEmails(client.account(), id(), uids(), emails);
+    /** Those of {@code among} that a search of the account found. */
+    UidSet withEmails(UidSet among, FoundEmails emails) {
+        // A scan costs the whole range of the UIDs, however few of them are wanted.
+        UidSet range = uids().within(among.first(), among.last());
+        return client.mail.withEmails(client.account(), id(), range, emails).and(among);
     }
 
     /** Whether a command must not change it, which is answered then. */

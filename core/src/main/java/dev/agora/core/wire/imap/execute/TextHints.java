@@ -12,11 +12,11 @@ import java.util.Map;
 
 /**
  * Narrows a text search by the search index, so that messages without the text need not be read. Each text is asked for
- * once. Confined to one search.
+ * once. Confined to one round of a search.
  */
 final class TextHints {
-    /** Enough to open the index and add the latest mail. After a mass import, reading what it lacks takes about a third of the time that indexing it does. */
-    private static final Duration MESSAGE_WAIT = Duration.ofSeconds(1);
+    /** Enough to add the latest mail to the index. */
+    private static final Duration MESSAGE_WAIT = Duration.ofMillis(200);
 
     private static final Duration HEADER_WAIT = Duration.ofMillis(50);
 
@@ -25,11 +25,18 @@ final class TextHints {
     private final Workspace workspace;
     private final Turns turns = new Turns();
     private final Map<Words, TextHits> known = new HashMap<>();
+    private final boolean mayWait;
 
-    TextHints(WordSearch search, AccountId account, Workspace workspace) {
+    TextHints(WordSearch search, AccountId account, Workspace workspace, boolean mayWait) {
+        this.mayWait = mayWait;
         this.workspace = workspace;
         this.search = search;
         this.account = account;
+    }
+
+    /** Whether one of the answers so far is {@link TextHits#isIncomplete incomplete}. */
+    boolean areIncomplete() {
+        return known.values().stream().anyMatch(TextHits::isIncomplete);
     }
 
     /** Those that have a text in a field of the index. Nothing is known when the answer has no room in memory. */
@@ -37,7 +44,8 @@ final class TextHints {
         return known.computeIfAbsent(text, asked -> {
             turns.next();
             boolean isCheap = asked.field() != Words.Field.BODY && asked.field() != Words.Field.TEXT;
-            TextHits hits = search.holding(account, asked, isCheap ? HEADER_WAIT : MESSAGE_WAIT);
+            Duration wait = isCheap ? HEADER_WAIT : MESSAGE_WAIT;
+            TextHits hits = search.holding(account, asked, mayWait ? wait : Duration.ZERO);
             return workspace.tryTake(hits.may().heapOctets() + hits.open().heapOctets()) ? hits : TextHits.UNKNOWN;
         });
     }
