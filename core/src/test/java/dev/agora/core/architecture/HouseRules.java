@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -21,7 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The rules R1 to R8, the names of R10, and R11 as functions of the base package, so that the same rule judges the house and a planted violation.
+ * The rules R1 to R8, the names of R10, R11 and R12 as functions of the base package, so that the same rule judges the house and a planted violation.
  */
 final class HouseRules {
     /** Packages whose classes are steps without a thread, a clock or a socket (R7). */
@@ -173,6 +174,17 @@ final class HouseRules {
                         access -> access.getTarget()
                                 .getFullName()
                                 .matches("java\\.(lang\\.String\\.to(Lower|Upper)Case|text\\.Normalizer\\.).*")));
+    }
+
+    /** R12: each cache begins in {@code Caches}, so that none wakes another thread. */
+    static ArchRule r12Caches(String base) {
+        return noClasses()
+                .that()
+                .resideInAPackage(base + "..")
+                .and()
+                .resideOutsideOfPackage(base + ".runtime..")
+                .should()
+                .callMethod(Caffeine.class, "newBuilder");
     }
 
     /** R9: the packages of {@code classes} that lack a {@code package-info} marked {@code @NullMarked}. */

@@ -44,7 +44,8 @@ class HouseTest {
                 obeys("R7 pure engines", HouseRules.r7PureEngines(BASE)),
                 obeys("R8 clock and randomness", HouseRules.r8ClockAndRandomness(BASE)),
                 obeys("R10 names", HouseRules.r10Names("dev.agora")),
-                obeys("R11 linear text", HouseRules.r11LinearText(BASE)));
+                obeys("R11 linear text", HouseRules.r11LinearText(BASE)),
+                obeys("R12 caches", HouseRules.r12Caches(BASE)));
     }
 
     @Test

@@ -38,6 +38,7 @@ class PlantedViolationsTest {
                 fails("R8 sleep", HouseRules.r8NoSleep(PLANTED + ".r8")),
                 fails("R10", HouseRules.r10Names(PLANTED + ".r10")),
                 fails("R11", HouseRules.r11LinearText(PLANTED + ".r11")),
+                fails("R12", HouseRules.r12Caches(PLANTED + ".r12")),
                 fails("a rule without classes", HouseRules.r5Wire("dev.agora.nowhere")));
     }
 
