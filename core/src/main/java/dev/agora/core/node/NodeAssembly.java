@@ -65,6 +65,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.store.blob.Blobs;
@@ -226,13 +227,13 @@ public final class NodeAssembly {
         replication.raft().keepRemovalsIn(new StoredRemovals(replication.store(), writer));
         closing.add("former keys", FormerKeys.start(replication, writer));
         PositionNotifier notifier = notifier(replication);
-        ReplicatedAccounts accounts = new ReplicatedAccounts(
+        PasswordLogins logins = new PasswordLogins(
                 replication.served(),
                 writer,
                 random,
                 NodeSecurity.policy(config),
                 replication.raft().dataLoss()::isImportDue);
-        relay.connect(notifier, bus, accounts);
+        relay.connect(notifier, bus, logins);
         bus.listen(relay);
         closing.add("untold changes", UntoldChanges.start(replication, writer, bus));
         EventsTail tail = new EventsTail(replication.node(), clock);
@@ -240,7 +241,7 @@ public final class NodeAssembly {
         relay.onPublished(tail::published);
         Sessions sessions = new Sessions(notifier);
         History history = history(replication, bus, sessions);
-        NodeSecurity security = security(replication, writer, bus, accounts, sessions);
+        NodeSecurity security = security(replication, writer, bus, logins, sessions);
         ClusterCoordinator coordinator = useCoordinator(replication, writer, bus, tls, busAddress);
         Blobs blobs = MessageBlobs.start(config, closing, replication, writer, clusterTime(replication));
         Bodies bodies = new Bodies(replication.served(), blobs);
@@ -262,7 +263,7 @@ public final class NodeAssembly {
                         writer,
                         bodies,
                         services,
-                        accounts,
+                        new ReplicatedAccounts(replication.served(), writer, logins),
                         security,
                         new CoordinatorAdmin(
                                 coordinator, bus, new CoordinatorState(replication.served(), writer::catchUp)),
@@ -432,11 +433,7 @@ public final class NodeAssembly {
     }
 
     private NodeSecurity security(
-            Replication replication,
-            OperationWriter writer,
-            ClusterBus bus,
-            ReplicatedAccounts accounts,
-            Sessions sessions)
+            Replication replication, OperationWriter writer, ClusterBus bus, PasswordLogins logins, Sessions sessions)
             throws IOException {
         NodeSecurity.Parts parts = new NodeSecurity.Parts(
                 replication.served(),
@@ -446,7 +443,7 @@ public final class NodeAssembly {
                 bus,
                 replication.secrets(),
                 replication.secret(),
-                accounts,
+                logins,
                 sessions);
         return NodeSecurity.start(config, closing, parts, relay, clusterTime(replication));
     }

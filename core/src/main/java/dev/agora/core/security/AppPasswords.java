@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Makes, lists and removes app passwords: more passwords of an account, one for each device. {@link ReplicatedAccounts} verifies them. May block. Safe for all
+ * Makes, lists and removes app passwords: more passwords of an account, one for each device. {@link PasswordLogins} verifies them. May block. Safe for all
  * threads.
  */
 public record AppPasswords(Store store, OperationWriter writer, Sources sources) {

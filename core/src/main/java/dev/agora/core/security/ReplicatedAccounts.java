@@ -1,20 +1,15 @@
 package dev.agora.core.security;
 
-import com.github.benmanes.caffeine.cache.Cache;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.Writes;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.DomainSpelling;
-import dev.agora.core.model.Freshness;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Listing;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Reason;
-import dev.agora.core.model.Sha256;
-import dev.agora.core.runtime.Caches;
-import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.AccountState;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
@@ -23,106 +18,36 @@ import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.write.OperationWriter;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Accounts and credentials in the replicated store. Verified passwords are remembered for a short while under a hash with a secret of this
- * process that covers the stored hash, so a changed password is never answered from memory on any node. May block. Safe for all threads.
+ * Makes, finds and lists accounts for administrators. May block. Safe for all threads.
+ *
+ * @param logins verifies their passwords, and hashes new ones
  */
-public final class ReplicatedAccounts implements Authenticator {
+public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLogins logins) {
     /** Bytes a password may have in UTF-8. */
     static final int MAX_PASSWORD_BYTES = 1024;
-
-    private static final HashingGate.Guest ADMINISTRATION =
-            new HashingGate.Guest(AddressRange.of(InetAddress.getLoopbackAddress()), HashingGate.Standing.FAMILIAR);
-
-    private static final Duration REMEMBERED = Duration.ofMinutes(5);
-    private static final int MAX_REMEMBERED = 10_000;
-    private static final Duration REFUSED = Duration.ofDays(1);
-    /** A client is better served by a late answer of a busy cluster than by one that has it try again. A node that knows itself cut off does not wait. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     static final int MAX_ADDRESS_CHARACTERS = 254;
     /** RFC 5321 §4.1.2 dot-string without the plus sign, which parts the folder; domain of letters, digits, dots and dashes. */
     private static final Pattern ADDRESS = Pattern.compile(
             "[\\p{L}\\p{M}\\p{N}!#$%&'*/=?^_`{|}~-]+(\\.[\\p{L}\\p{M}\\p{N}!#$%&'*/=?^_`{|}~-]+)*@[\\p{L}\\p{M}\\p{N}-]+(\\.[\\p{L}\\p{M}\\p{N}-]+)*");
 
-    private final Store store;
-    private final OperationWriter writer;
-    private final RandomSource random;
-    private final Policy policy;
-    private final BooleanSupplier isImportDue;
-    private final HashingGate gate = new HashingGate();
-    private final LoginHistory history = new LoginHistory();
-    private final byte[] secret;
-    private final String decoy;
-    private final CredentialDoubts doubts;
-    /** Raised when revocations may have been missed: logins verified before are confirmed by the others again. */
-    private final AtomicLong period = new AtomicLong();
-
-    /** Counts revocations, so that a login which one of them overtakes is not remembered. */
-    private final AtomicLong revocations = new AtomicLong();
-
-    /** The period in which a login was verified. */
-    private final Cache<String, Long> verified = Caches.builder()
-            .maximumSize(MAX_REMEMBERED)
-            .expireAfterAccess(REMEMBERED)
-            .build();
-
-    /** Passwords that did not fit, so that a device with an old one costs nothing and counts as one guess. */
-    private final Cache<String, Boolean> refused = Caches.builder()
-            .maximumSize(MAX_REMEMBERED)
-            .expireAfterAccess(REFUSED)
-            .build();
-
-    /**
-     * The operator's settings for logins.
-     *
-     * @param acceptsWhenIsolated whether a password that fits what this replica knows is enough while the cluster is out of reach
-     * @param keepsScram whether a new password gets a verifier for SCRAM too
-     */
-    public record Policy(boolean acceptsWhenIsolated, boolean keepsScram) {
-        /** The defaults. */
-        public static final Policy STANDARD = new Policy(false, false);
-    }
-
-    /**
-     * Reads from {@code store}, writes by {@code writer}; salts and the process's secret come from {@code random}.
-     * While {@code isImportDue}, the node has set data aside and accounts may be missing.
-     */
-    public ReplicatedAccounts(
-            Store store, OperationWriter writer, RandomSource random, Policy policy, BooleanSupplier isImportDue) {
-        this.isImportDue = isImportDue;
-        this.store = store;
-        this.writer = writer;
-        this.random = random;
-        this.policy = policy;
-        this.doubts = new CredentialDoubts(writer);
-        this.secret = random.bytes(32);
-        this.decoy = PasswordHash.fittingNothing(random);
-    }
-
     /** Creates an account with an INBOX; {@code address} is {@code user@domain}. */
     public WriteResult<AccountId> add(String address, String password) {
         Function<String, WriteResult<AccountId>> create =
-                hash -> answer(writer.write(new Command.CreateAccount(lower(address), hash)));
+                hash -> answer(writer.write(new Command.CreateAccount(LinearText.lower(address), hash)));
         return takenSpelling(address, "").orElseGet(() -> withHash(address, password, create));
     }
 
     /** Refuses an address whose mail goes to another account than {@code owner}, because that one has it in the other spelling of its domain. */
     Optional<WriteResult<AccountId>> takenSpelling(String address, String owner) {
-        return DomainSpelling.other(lower(address))
+        return DomainSpelling.other(LinearText.lower(address))
                 .filter(other -> store.read(reads -> reads.account(other))
                         .filter(account -> !account.address().equals(owner))
                         .isPresent())
@@ -133,7 +58,7 @@ public final class ReplicatedAccounts implements Authenticator {
 
     /** Changes the account that has this address. */
     public AccountEditor edit(String address) {
-        return new AccountEditor(this, writer, lower(address), null);
+        return new AccountEditor(this, writer, LinearText.lower(address), null);
     }
 
     /** Lets the user {@code with} use the account too, or ends that. */
@@ -185,199 +110,9 @@ public final class ReplicatedAccounts implements Authenticator {
                 AccountState.of(reads, account));
     }
 
-    @Override
-    public LoginOutcome verify(String name, String password) {
-        return verify(name, password, InetAddress.getLoopbackAddress());
-    }
-
-    @Override
-    public LoginOutcome verify(String name, String password, InetAddress peer) {
-        if (name.length() > MAX_ADDRESS_CHARACTERS || password.length() > MAX_PASSWORD_BYTES) {
-            return new LoginOutcome.Denied();
-        }
-        long revocationsBefore = revocations.get();
-        Optional<Candidate> known = candidate(name, password);
-        AddressRange client = AddressRange.ofClient(peer);
-        // An answer from memory would tell a guesser the right password, at no cost, while wrong ones are not counted.
-        boolean mayGuess = history.mayGuess(client, name);
-        Optional<Long> remembered = known.filter(found -> found.isAppPassword || !mayGuess)
-                .flatMap(found -> remembered(name, password, found.hash));
-        if (known.isPresent() && remembered.filter(then -> then == period.get()).isPresent()) {
-            // No word from the leader is needed: should the account have changed, this replica ends the session when it
-            // hears of it.
-            if (!known.get().isAppPassword) {
-                history.recognized(client, name);
-            }
-            return known.get().login;
-        }
-        long now = period.get();
-        Freshness freshness = remembered.isPresent() ? writer.freshness() : freshness();
-        if (freshness == Freshness.UNCONFIRMED
-                && known.isPresent()
-                && remembered.isPresent()
-                && revocations.get() == revocationsBefore) {
-            return known.get().login;
-        }
-        if (!mayAccept(freshness, name)) {
-            history.unconfirmed(client);
-            return unconfirmed();
-        }
-        return compare(name, password, client, freshness, mayGuess, login -> {
-            verified.put(login, now);
-            if (revocations.get() != revocationsBefore) {
-                verified.invalidate(login);
-            }
-        });
-    }
-
-    /** Compares a password with the hash that this replica has; {@code remember} gets the cache's key for one that fits. */
-    private LoginOutcome compare(
-            String name,
-            String password,
-            AddressRange client,
-            Freshness freshness,
-            boolean mayGuess,
-            Consumer<String> remember) {
-        boolean isNewest = freshness == Freshness.NEWEST;
-        Optional<Candidate> usable = candidate(name, password);
-        // Without an account the same work is done, so that the time does not tell.
-        String hash = usable.map(Candidate::hash).orElse(decoy);
-        // A client that opens several connections at once, or comes back, waits for one computation.
-        String login = cacheKey(name, password, hash);
-        if (refused.getIfPresent(login) != null) {
-            return isNewest ? denied(name, true) : unconfirmed();
-        }
-
-        Optional<Boolean> fits = usable.filter(Candidate::isAppPassword).isPresent()
-                        || (!mayGuess && verified.getIfPresent(login) != null)
-                ? Optional.of(true)
-                : gate.run(
-                        new HashingGate.Guest(client, history.standing(client, name)),
-                        () -> verified.getIfPresent(login) != null
-                                || (refused.getIfPresent(login) == null && PasswordHash.fits(password, hash)));
-        if (fits.isEmpty()) {
-            history.turnedAway(client);
-            return new LoginOutcome.Unavailable("too many logins are being verified: try again later");
-        }
-        if (usable.isEmpty() || !fits.get()) {
-            boolean isRepeat = refused.asMap().putIfAbsent(login, true) != null; // Of a connection beside this one.
-            history.denied(client, name);
-            return isNewest ? denied(name, isRepeat) : unconfirmed();
-        }
-        remember.accept(login);
-        if (!usable.get().isAppPassword) { // Whoever finds a phone must not be trusted to know the main password.
-            history.accepted(client, name);
-        }
-        return usable.get().login;
-    }
-
-    /** Devices go on logging in while their accounts wait for a restore or an import. That must cost them neither their password nor their address. */
-    LoginOutcome denied(String name, boolean isRepeat) {
-        return store.read(reads -> (isImportDue.getAsBoolean() || reads.isRestoring())
-                        && reads.account(lower(name)).isEmpty()
-                ? new LoginOutcome.Unavailable(
-                        "accounts are being restored, and this one may not be back yet: try again later")
-                : new LoginOutcome.Denied(isRepeat || !reads.hasAccounts()));
-    }
-
-    /** Waits, as long as a login may, until this node shows what the cluster had acknowledged. */
-    Freshness freshness() {
-        return writer.freshness(PATIENCE);
-    }
-
-    /** Whether a password that fits what this replica knows is enough. */
-    boolean mayAccept(Freshness freshness, String name) {
-        return freshness == Freshness.NEWEST
-                || (freshness == Freshness.UNCONFIRMED
-                        && policy.acceptsWhenIsolated
-                        && usable(name)
-                                .filter(account -> doubts.concern(account.id()))
-                                .isEmpty());
-    }
-
-    Optional<StoredAccount> usable(String name) {
-        return store.read(reads -> reads.account(lower(name))).filter(account -> !account.isDisabled());
-    }
-
-    /**
-     * A login that succeeds if the password matches the hash. An app password fits already, and its credential stands
-     * for the hash.
-     */
-    private record Candidate(LoginOutcome login, String hash, boolean isAppPassword) {}
-
-    private Optional<Candidate> candidate(String name, String password) {
-        return store.read(reads -> reads.account(lower(name))
-                .filter(account -> !account.isDisabled())
-                .map(account -> AppSecret.credential(reads, account.id(), password)
-                        .map(credential -> new Candidate(accepted(account, credential), credential, true))
-                        .orElseGet(() -> new Candidate(accepted(account), account.passwordHash(), false))));
-    }
-
-    private Optional<Long> remembered(String name, String password, String hash) {
-        return Optional.ofNullable(verified.getIfPresent(cacheKey(name, password, hash)));
-    }
-
-    static LoginOutcome accepted(StoredAccount account) {
-        return accepted(account, credential(account.passwordHash()));
-    }
-
-    private static LoginOutcome accepted(StoredAccount account, String credential) {
-        return new LoginOutcome.Accepted(account.id(), account.address(), credential);
-    }
-
-    /** The account may be new, or its password changed, where this node cannot see it. */
-    LoginOutcome unconfirmed() {
-        return new LoginOutcome.Unavailable(
-                writer.isolation().orElse("the other nodes did not confirm in time which password holds: try again"));
-    }
-
-    @Override
-    public boolean isCurrent(AccountId account, String credential) {
-        return holder(account, credential).isPresent();
-    }
-
-    /** The account, while the credential is its own and it may log in. Disabling changes the credential of the main password. */
-    private Optional<StoredAccount> holder(AccountId account, String credential) {
-        return store.read(reads -> reads.account(account)
-                .filter(found -> AppSecret.isCredential(credential)
-                        ? !found.isDisabled() && AppSecret.holds(reads, account, credential)
-                        : credential(found.passwordHash()).equals(credential)));
-    }
-
-    @Override
-    public LoginOutcome recognize(AccountId account, String credential) {
-        if ((doubts.concern(account) || !isCurrent(account, credential)) && doubts.settle() != Freshness.NEWEST) {
-            return unconfirmed();
-        }
-        return holder(account, credential)
-                .map(found -> accepted(found, credential))
-                .orElseGet(LoginOutcome.Denied::new);
-    }
-
-    /** The account as if it had logged in, as far as this node knows; for an administrator who gives it a token. */
-    public LoginOutcome vouch(String address) {
-        return usable(address).map(ReplicatedAccounts::accepted).orElseGet(LoginOutcome.Denied::new);
-    }
-
-    /** Waits until this node shows what the cluster had acknowledged; false when it cannot learn that, and what it shows may be old. */
+    /** See {@link OperationWriter#catchUp}. */
     public boolean catchUp() {
         return writer.catchUp();
-    }
-
-    /** Revocations may have been missed: from now on a verified login is accepted without the other nodes only while they are out of reach. */
-    public void doubtVerified() {
-        period.incrementAndGet();
-    }
-
-    /** Forgets verified logins, after a revocation. */
-    public void forgetVerified() {
-        revocations.incrementAndGet();
-        verified.invalidateAll();
-    }
-
-    /** The accounts whose tokens and new logins need word from the other nodes, whatever the policy. */
-    public CredentialDoubts doubts() {
-        return doubts;
     }
 
     WriteResult<AccountId> withHash(String address, String password, Function<String, WriteResult<AccountId>> write) {
@@ -385,18 +120,9 @@ public final class ReplicatedAccounts implements Authenticator {
         if (problem.isPresent()) {
             return new WriteResult.Refused<>(Reason.INVALID, problem.get());
         }
-        Optional<String> hash = gate.run(ADMINISTRATION, () -> hashes(password));
-        return hash.map(write)
+        return logins.hash(password)
+                .map(write)
                 .orElseGet(() -> new WriteResult.Unavailable<>("too many passwords are being hashed: try again later"));
-    }
-
-    private String hashes(String password) {
-        String hash = PasswordHash.of(password, random.bytes(PasswordHash.SALT_BYTES));
-        return policy.keepsScram
-                ? hash + " "
-                        + ScramVerifier.of(password, ScramLogins.Salting.of(random.bytes(PasswordHash.SALT_BYTES)))
-                                .text()
-                : hash;
     }
 
     private static WriteResult<AccountId> answer(CommitOutcome<Applied> outcome) {
@@ -423,31 +149,6 @@ public final class ReplicatedAccounts implements Authenticator {
     static String notAnAddress(String text) {
         return "'" + text + "' is no account address: give user@domain, without '+', at most " + MAX_ADDRESS_CHARACTERS
                 + " characters";
-    }
-
-    /** Names a stored hash, alike on all nodes, without telling it: it has a salt of 128 random bits. */
-    private static String credential(String hash) {
-        return AppSecret.sha256("credential " + hash);
-    }
-
-    private String cacheKey(String name, String password, String hash) {
-        return digest(List.of(lower(name), hash, password));
-    }
-
-    private String digest(List<String> parts) {
-        MessageDigest digest = Sha256.begin();
-        digest.update(secret);
-        for (String part : parts) {
-            byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
-            digest.update((byte) (bytes.length >>> 8));
-            digest.update((byte) bytes.length);
-            digest.update(bytes);
-        }
-        return HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static String lower(String address) {
-        return LinearText.lower(address);
     }
 
     /** The access that another user has to an account. */

@@ -16,33 +16,32 @@ import java.util.function.Supplier;
  *
  * @param key one that all nodes share and that never changes: the salts of names without an account come from it
  */
-public record StoredScram(ReplicatedAccounts accounts, Supplier<ClusterKey> key) implements ScramLogins {
+public record StoredScram(PasswordLogins logins, Supplier<ClusterKey> key) implements ScramLogins {
     @Override
     public Salting salting(String name) {
-        var _ = accounts.freshness(); // Should this fail, the salt may be old, and verify says so.
+        var _ = logins.freshness(); // Should this fail, the salt may be old, and verify says so.
         byte[] invented = ScramVerifier.hmac(key.get().derive("SCRAM salts", ClusterKey.BYTES), LinearText.lower(name));
-        return verifier(accounts.usable(name))
+        return verifier(logins.usable(name))
                 .map(ScramVerifier::salting)
                 .orElseGet(() -> Salting.of(Arrays.copyOf(invented, PasswordHash.SALT_BYTES)));
     }
 
     @Override
     public Verdict verify(Proof proof, Optional<InetAddress> peer) {
-        Freshness freshness = accounts.freshness();
-        if (!accounts.mayAccept(freshness, proof.name())) {
-            return new Verdict(accounts.unconfirmed(), "");
+        Freshness freshness = logins.freshness();
+        if (!logins.mayAccept(freshness, proof.name())) {
+            return new Verdict(logins.unconfirmed(), "");
         }
-        Optional<StoredAccount> account = accounts.usable(proof.name());
+        Optional<StoredAccount> account = logins.usable(proof.name());
         Optional<ScramVerifier> verifier = verifier(account);
         if (verifier.filter(known -> !known.salting().equals(proof.salting())).isPresent()) {
             return new Verdict(new LoginOutcome.Unavailable("the password was changed meanwhile: try again"), "");
         }
         return verifier.filter(known -> known.fits(proof.authMessage(), proof.clientProof()))
-                .map(known -> new Verdict(
-                        ReplicatedAccounts.accepted(account.orElseThrow()), known.sign(proof.authMessage())))
+                .map(known ->
+                        new Verdict(PasswordLogins.accepted(account.orElseThrow()), known.sign(proof.authMessage())))
                 .orElseGet(() -> new Verdict(
-                        freshness == Freshness.NEWEST ? accounts.denied(proof.name(), false) : accounts.unconfirmed(),
-                        ""));
+                        freshness == Freshness.NEWEST ? logins.denied(proof.name(), false) : logins.unconfirmed(), ""));
     }
 
     private static Optional<ScramVerifier> verifier(Optional<StoredAccount> account) {

@@ -10,6 +10,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.store.command.Command;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ class CutOffAnswersTest {
     private ReplicatedMail mail;
     private ReplicatedDelivery delivery;
     private ReplicatedAccounts accounts;
+    private PasswordLogins logins;
 
     @BeforeEach
     void start() {
@@ -39,6 +41,7 @@ class CutOffAnswersTest {
         mail = node.mail;
         delivery = node.delivery;
         accounts = node.accounts;
+        logins = node.logins;
     }
 
     @AfterEach
@@ -94,37 +97,33 @@ class CutOffAnswersTest {
         addAnn();
         cutOff();
 
-        assertThat(accounts.verify("ann@example.org", "wrong")).isEqualTo(new LoginOutcome.Unavailable(REASON));
-        assertThat(accounts.verify("ann@example.org", "secret")).isEqualTo(new LoginOutcome.Unavailable(REASON));
-        assertThat(accounts.verify("new@example.org", "secret")).isEqualTo(new LoginOutcome.Unavailable(REASON));
+        assertThat(logins.verify("ann@example.org", "wrong")).isEqualTo(new LoginOutcome.Unavailable(REASON));
+        assertThat(logins.verify("ann@example.org", "secret")).isEqualTo(new LoginOutcome.Unavailable(REASON));
+        assertThat(logins.verify("new@example.org", "secret")).isEqualTo(new LoginOutcome.Unavailable(REASON));
         assertThat(accounts.catchUp()).isFalse();
     }
 
     @Test
     void acceptsALoginThatItVerifiedBeforeItWasCutOff() {
         addAnn();
-        LoginOutcome before = accounts.verify("ann@example.org", "secret");
+        LoginOutcome before = logins.verify("ann@example.org", "secret");
         cutOff();
-        accounts.doubtVerified(); // As when the connections to the other nodes break.
+        logins.doubtVerified(); // As when the connections to the other nodes break.
 
-        assertThat(accounts.verify("ann@example.org", "secret"))
+        assertThat(logins.verify("ann@example.org", "secret"))
                 .isEqualTo(before)
                 .isInstanceOf(LoginOutcome.Accepted.class);
-        assertThat(accounts.verify("ann@example.org", "wrong")).isInstanceOf(LoginOutcome.Unavailable.class);
-        accounts.forgetVerified();
-        assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(logins.verify("ann@example.org", "wrong")).isInstanceOf(LoginOutcome.Unavailable.class);
+        logins.forgetVerified();
+        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Unavailable.class);
     }
 
     @Test
     void acceptsAnyPasswordThatFitsWhenTheSettingAllowsIt() {
         addAnn();
         cutOff();
-        ReplicatedAccounts lenient = new ReplicatedAccounts(
-                node.store,
-                node.writer,
-                RandomSource.secure(),
-                new ReplicatedAccounts.Policy(true, false),
-                () -> false);
+        PasswordLogins lenient = new PasswordLogins(
+                node.store, node.writer, RandomSource.secure(), new PasswordLogins.Policy(true, false), () -> false);
 
         assertThat(lenient.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
         assertThat(lenient.verify("ann@example.org", "wrong")).isInstanceOf(LoginOutcome.Unavailable.class);
@@ -152,21 +151,21 @@ class CutOffAnswersTest {
     @Test
     void acceptsNoDoubtedLoginWhileItIsBehind() {
         addAnn();
-        assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
-        accounts.doubtVerified();
+        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
+        logins.doubtVerified();
         node.log.unapplied = 1;
 
-        assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Unavailable.class);
     }
 
     @Test
     void remembersNoLoginThatARevocationOvertook() {
         addAnn();
-        node.counted.afterRead = _ -> accounts.forgetVerified();
-        var _ = accounts.verify("ann@example.org", "secret");
+        node.counted.afterRead = _ -> logins.forgetVerified();
+        var _ = logins.verify("ann@example.org", "secret");
         node.counted.afterRead = _ -> {};
         cutOff();
 
-        assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Unavailable.class);
     }
 }

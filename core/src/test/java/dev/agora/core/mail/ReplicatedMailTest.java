@@ -19,6 +19,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.search.FoundEmails;
 import dev.agora.core.search.SearchHits;
 import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
@@ -59,6 +60,7 @@ class ReplicatedMailTest {
     private ReplicatedMail mail;
     private ReplicatedDelivery delivery;
     private ReplicatedAccounts accounts;
+    private PasswordLogins logins;
     private AccountId ann;
 
     @BeforeEach
@@ -77,11 +79,12 @@ class ReplicatedMailTest {
         mail = node.mail;
         delivery = node.delivery;
         accounts = node.accounts;
+        logins = node.logins;
     }
 
     @Test
     void countsAWrongPasswordOnceOverSeveralConnections() throws InterruptedException {
-        Callable<LoginOutcome> login = () -> accounts.verify("ann@example.org", "old");
+        Callable<LoginOutcome> login = () -> logins.verify("ann@example.org", "old");
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             assertThat(threads.invokeAll(Collections.nCopies(5, login)))
@@ -92,13 +95,13 @@ class ReplicatedMailTest {
 
     @Test
     void countsTheSameWrongPasswordOnce() {
-        assertThat(accounts.verify("ann@example.org", "old")).isEqualTo(new LoginOutcome.Denied(false));
-        assertThat(accounts.verify("ann@example.org", "old")).isEqualTo(new LoginOutcome.Denied(true));
-        assertThat(accounts.verify("ann@example.org", "guess")).isEqualTo(new LoginOutcome.Denied(false));
+        assertThat(logins.verify("ann@example.org", "old")).isEqualTo(new LoginOutcome.Denied(false));
+        assertThat(logins.verify("ann@example.org", "old")).isEqualTo(new LoginOutcome.Denied(true));
+        assertThat(logins.verify("ann@example.org", "guess")).isEqualTo(new LoginOutcome.Denied(false));
 
         done(accounts.edit("ann@example.org").setPassword("old"));
 
-        assertThat(accounts.verify("ann@example.org", "old")).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(logins.verify("ann@example.org", "old")).isInstanceOf(LoginOutcome.Accepted.class);
     }
 
     @Test
@@ -110,37 +113,37 @@ class ReplicatedMailTest {
 
     @Test
     void verifiesPasswordsAndForgetsTheOldOne() {
-        assertThat(accounts.verify("ann@example.ORG", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
-        assertThat(accounts.verify("ann@example.org", "wrong")).isInstanceOf(LoginOutcome.Denied.class);
-        assertThat(accounts.verify("nobody@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(logins.verify("ann@example.ORG", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(logins.verify("ann@example.org", "wrong")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(logins.verify("nobody@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
 
         done(accounts.edit("ann@example.org").setPassword("other"));
 
-        assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
-        assertThat(accounts.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(logins.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
     }
 
     @Test
     void aDisabledAccountDoesNotLogInAndKeepsItsPassword() {
-        assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
         done(accounts.edit("Ann@example.org").setEnabled(false));
-        assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
         done(accounts.edit("ann@example.org").setPassword("other"));
-        assertThat(accounts.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(logins.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Denied.class);
 
         done(accounts.edit("ann@example.org").setEnabled(true));
 
-        assertThat(accounts.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(logins.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
         assertThat(accounts.list(Listing.Request.FIRST).rows().getFirst().isDisabled())
                 .isFalse();
     }
 
     @Test
     void aCredentialIsCurrentUntilThePasswordChanges() {
-        LoginOutcome.Accepted login = (LoginOutcome.Accepted) accounts.verify("ann@example.org", "secret");
-        ReplicatedAccounts otherNode = new ReplicatedAccounts(
-                node.store, node.writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD, () -> false);
-        assertThat(accounts.isCurrent(ann, login.credential())).isTrue();
+        LoginOutcome.Accepted login = (LoginOutcome.Accepted) logins.verify("ann@example.org", "secret");
+        PasswordLogins otherNode = new PasswordLogins(
+                node.store, node.writer, RandomSource.secure(), PasswordLogins.Policy.STANDARD, () -> false);
+        assertThat(logins.isCurrent(ann, login.credential())).isTrue();
         assertThat(otherNode.recognize(ann, login.credential())).isEqualTo(login);
         assertThat(otherNode.vouch("ann@example.org")).isEqualTo(login);
 
@@ -150,7 +153,7 @@ class ReplicatedMailTest {
 
         done(accounts.edit("ann@example.org").setEnabled(true));
         done(accounts.edit("ann@example.org").setPassword("secret"));
-        assertThat(accounts.isCurrent(ann, login.credential())).isFalse();
+        assertThat(logins.isCurrent(ann, login.credential())).isFalse();
         assertThat(otherNode.recognize(ann, login.credential())).isInstanceOf(LoginOutcome.Denied.class);
     }
 
@@ -313,7 +316,7 @@ class ReplicatedMailTest {
         assertThat(recipient("anna@example.org").account()).isEqualTo(ann);
         append(MESSAGE);
         done(accounts.edit("ann@example.org").delete());
-        assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
         Awaitility.await("nothing of it is left")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> node.store.read(reads -> reads.jobs().isEmpty()

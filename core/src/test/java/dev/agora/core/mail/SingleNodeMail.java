@@ -19,6 +19,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.search.MailSearch;
+import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.store.ChangeListener;
 import dev.agora.core.store.CountingStore;
@@ -95,6 +96,8 @@ public final class SingleNodeMail implements AutoCloseable {
     /** Who may log in. */
     public final ReplicatedAccounts accounts;
 
+    public final PasswordLogins logins;
+
     /** The accounts that lost a credential, as the log told of them. */
     public final List<AccountId> revoked = new CopyOnWriteArrayList<>();
 
@@ -150,8 +153,9 @@ public final class SingleNodeMail implements AutoCloseable {
         delivery = new ReplicatedDelivery(counted, writer, bodies, () -> noSpace, loss::isImportDue);
         Bodies uncounted = new Bodies(store, blobs);
         search = new MailSearch(folder.resolve("index"), store, uncounted::readIntact);
-        accounts = new ReplicatedAccounts(
-                counted, writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD, loss::isImportDue);
+        logins = new PasswordLogins(
+                counted, writer, RandomSource.secure(), PasswordLogins.Policy.STANDARD, loss::isImportDue);
+        accounts = new ReplicatedAccounts(counted, writer, logins);
         jobs = new JobKeeper(log, store, writer);
     }
 

@@ -43,6 +43,7 @@ final class AppPasswordsTest {
 
     private SingleNodeMail node;
     private ReplicatedAccounts accounts;
+    private PasswordLogins logins;
     private AppPasswords passwords;
     private AccountId ann;
     private String phone;
@@ -52,6 +53,7 @@ final class AppPasswordsTest {
         node = new SingleNodeMail(folder, Duration.ofSeconds(2));
         node.useLatestFormat();
         accounts = node.accounts;
+        logins = node.logins;
         passwords = new AppPasswords(
                 node.store, node.writer, new Sources(() -> NOW, Ticker.system(), RandomSource.secure()));
         ann = done(accounts.add(ANN, MAIN));
@@ -110,14 +112,14 @@ final class AppPasswordsTest {
     void opensNoOtherAccount() {
         AccountId bob = done(accounts.add("bob@example.org", MAIN));
 
-        assertThat(accounts.verify("bob@example.org", phone)).isEqualTo(new LoginOutcome.Denied());
-        assertThat(accounts.isCurrent(bob, accepted(phone).credential())).isFalse();
+        assertThat(logins.verify("bob@example.org", phone)).isEqualTo(new LoginOutcome.Denied());
+        assertThat(logins.isCurrent(bob, accepted(phone).credential())).isFalse();
     }
 
     @Test
     void takesNeitherHashNorCredentialAsPassword() {
-        assertThat(accounts.verify(ANN, AppSecret.hash(phone))).isEqualTo(new LoginOutcome.Denied());
-        assertThat(accounts.verify(ANN, accepted(phone).credential())).isEqualTo(new LoginOutcome.Denied());
+        assertThat(logins.verify(ANN, AppSecret.hash(phone))).isEqualTo(new LoginOutcome.Denied());
+        assertThat(logins.verify(ANN, accepted(phone).credential())).isEqualTo(new LoginOutcome.Denied());
     }
 
     @Test
@@ -129,7 +131,7 @@ final class AppPasswordsTest {
         done(passwords.remove(ANN, "phone"));
         done(passwords.add(ANN, "phone"));
 
-        assertThat(credentials).map(one -> accounts.isCurrent(ann, one)).containsExactly(false, true, true);
+        assertThat(credentials).map(one -> logins.isCurrent(ann, one)).containsExactly(false, true, true);
     }
 
     @Test
@@ -138,15 +140,15 @@ final class AppPasswordsTest {
 
         done(passwords.remove(ANN, "phone"));
 
-        assertThat(accounts.verify(ANN, phone)).isEqualTo(new LoginOutcome.Denied(false));
-        assertThat(accounts.verify(ANN, phone)).isEqualTo(new LoginOutcome.Denied(true));
+        assertThat(logins.verify(ANN, phone)).isEqualTo(new LoginOutcome.Denied(false));
+        assertThat(logins.verify(ANN, phone)).isEqualTo(new LoginOutcome.Denied(true));
     }
 
     @Test
     void endsItsLinkTokensWhenRemoved() {
         SecretSealer sealer = new SecretSealer(
                 KeyRing.of(TestKeys.named("a key of the tests of tokens")), RandomSource.secure()::bytes);
-        AccessTokens tokens = new AccessTokens(sealer, accounts, WallClock.system());
+        AccessTokens tokens = new AccessTokens(sealer, logins, WallClock.system());
         LoginOutcome.Accepted login = accepted(phone);
         String link = tokens.issue(ann, login.credential(), AccessTokens.Use.LINK, Duration.ofDays(1));
         assertThat(tokens.verify(link, AccessTokens.Use.LINK)).isEqualTo(login);
@@ -180,7 +182,7 @@ final class AppPasswordsTest {
 
         done(accounts.edit(ANN).setPassword("another password"));
 
-        assertThat(accounts.isCurrent(ann, login.credential())).isTrue();
+        assertThat(logins.isCurrent(ann, login.credential())).isTrue();
         assertThat(accepted(phone)).isEqualTo(login);
     }
 
@@ -190,8 +192,8 @@ final class AppPasswordsTest {
 
         done(accounts.edit(ANN).setEnabled(false));
 
-        assertThat(accounts.isCurrent(ann, login.credential())).isFalse();
-        assertThat(accounts.verify(ANN, phone)).isEqualTo(new LoginOutcome.Denied());
+        assertThat(logins.isCurrent(ann, login.credential())).isFalse();
+        assertThat(logins.verify(ANN, phone)).isEqualTo(new LoginOutcome.Denied());
         done(accounts.edit(ANN).setEnabled(true));
         assertThat(accepted(phone)).isEqualTo(login);
     }
@@ -203,8 +205,8 @@ final class AppPasswordsTest {
         done(accounts.edit(ANN).delete());
         done(accounts.add(ANN, MAIN));
 
-        assertThat(accounts.isCurrent(ann, credential)).isFalse();
-        assertThat(accounts.verify(ANN, phone)).isEqualTo(new LoginOutcome.Denied());
+        assertThat(logins.isCurrent(ann, credential)).isFalse();
+        assertThat(logins.verify(ANN, phone)).isEqualTo(new LoginOutcome.Denied());
     }
 
     @Test
@@ -215,20 +217,16 @@ final class AppPasswordsTest {
         cutOff();
 
         assertThat(accepted(phone)).isEqualTo(before);
-        assertThat(accounts.verify(ANN, laptop)).isInstanceOf(LoginOutcome.Unavailable.class);
-        assertThat(accounts.verify(ANN, AppSecret.generate(RandomSource.secure())))
+        assertThat(logins.verify(ANN, laptop)).isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(logins.verify(ANN, AppSecret.generate(RandomSource.secure())))
                 .isInstanceOf(LoginOutcome.Unavailable.class);
         assertThat(passwords.list(ANN)).isInstanceOf(WriteResult.Unavailable.class);
     }
 
     @Test
     void acceptsItWhileCutOffWhenTheSettingAllows() {
-        accounts = new ReplicatedAccounts(
-                node.store,
-                node.writer,
-                RandomSource.secure(),
-                new ReplicatedAccounts.Policy(true, false),
-                () -> false);
+        logins = new PasswordLogins(
+                node.store, node.writer, RandomSource.secure(), new PasswordLogins.Policy(true, false), () -> false);
 
         cutOff();
 
@@ -248,11 +246,11 @@ final class AppPasswordsTest {
     private void cutOff() {
         node.log.hasMajority = false;
         node.log.isolation = Optional.of("no majority is in sight");
-        accounts.doubtVerified();
+        logins.doubtVerified();
     }
 
     private LoginOutcome.Accepted accepted(String password) {
-        return (LoginOutcome.Accepted) accounts.verify(ANN, password);
+        return (LoginOutcome.Accepted) logins.verify(ANN, password);
     }
 
     private static <T> T done(WriteResult<T> result) {

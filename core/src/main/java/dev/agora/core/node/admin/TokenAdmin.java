@@ -78,7 +78,7 @@ public record TokenAdmin(
     }
 
     private LoginOutcome.Accepted vouch(String address) throws AdminException {
-        return switch (accounts.vouch(address)) {
+        return switch (accounts.logins().vouch(address)) {
             case LoginOutcome.Accepted accepted -> accepted;
             case LoginOutcome.Denied _ ->
                 throw new AdminException("there is no account " + address

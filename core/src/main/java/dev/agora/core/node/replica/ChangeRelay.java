@@ -13,7 +13,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
 import dev.agora.core.notify.Feed;
 import dev.agora.core.notify.PositionNotifier;
-import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.store.ChangeListener;
 import dev.agora.core.store.row.BlockChange;
 import dev.agora.core.store.write.CommittedChange;
@@ -45,11 +45,11 @@ public final class ChangeRelay implements ChangeListener, BusListener {
     /** Published to the writing threads. */
     private volatile Consumer<ClusterEvent> published = event -> {};
 
-    private record Parts(PositionNotifier notifier, ClusterBus bus, ReplicatedAccounts accounts) {}
+    private record Parts(PositionNotifier notifier, ClusterBus bus, PasswordLogins logins) {}
 
     /** Names the parts that hear of changes; they are made after the store. */
-    public void connect(PositionNotifier notifier, ClusterBus bus, ReplicatedAccounts accounts) {
-        parts = Optional.of(new Parts(notifier, bus, accounts));
+    public void connect(PositionNotifier notifier, ClusterBus bus, PasswordLogins logins) {
+        parts = Optional.of(new Parts(notifier, bus, logins));
     }
 
     @Override
@@ -143,7 +143,7 @@ public final class ChangeRelay implements ChangeListener, BusListener {
     @Override
     public void resync(NodeId origin, String reason) {
         log.info("verified logins are confirmed again and sessions are compared with this replica: {}", reason);
-        parts.ifPresent(to -> to.accounts.doubtVerified());
+        parts.ifPresent(to -> to.logins.doubtVerified());
     }
 
     @Override
@@ -156,6 +156,6 @@ public final class ChangeRelay implements ChangeListener, BusListener {
     }
 
     private void forgetVerified() {
-        parts.ifPresent(to -> to.accounts.forgetVerified());
+        parts.ifPresent(to -> to.logins.forgetVerified());
     }
 }

@@ -30,9 +30,9 @@ import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AddressBlocking;
 import dev.agora.core.security.AddressPolicy;
 import dev.agora.core.security.Authenticator;
+import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.security.PeerWords;
 import dev.agora.core.security.ProtocolWatch;
-import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.security.ScramLogins;
 import dev.agora.core.security.StoredScram;
 import dev.agora.core.session.Sessions;
@@ -91,19 +91,19 @@ public final class NodeSecurity implements ChangeListener {
     }
 
     /** The ways to log in. */
-    private record Ways(ReplicatedAccounts passwords, AccessTokens tokens, Optional<ScramLogins> scram) {
+    private record Ways(PasswordLogins passwords, AccessTokens tokens, Optional<ScramLogins> scram) {
         static Ways of(AgoraConfig config, Parts parts, WallClock clock) {
-            ScramLogins scram = new StoredScram(parts.accounts, () -> parts.keys.oldest(parts.store));
+            ScramLogins scram = new StoredScram(parts.logins, () -> parts.keys.oldest(parts.store));
             return new Ways(
-                    parts.accounts,
-                    new AccessTokens(parts.keys.tokens(), parts.accounts, clock),
+                    parts.logins,
+                    new AccessTokens(parts.keys.tokens(), parts.logins, clock),
                     Optional.of(scram).filter(_ -> config.security().scram()));
         }
     }
 
     /** How passwords are kept and accepted. */
-    public static ReplicatedAccounts.Policy policy(AgoraConfig config) {
-        return new ReplicatedAccounts.Policy(
+    public static PasswordLogins.Policy policy(AgoraConfig config) {
+        return new PasswordLogins.Policy(
                 config.reads().acceptLoginsWhenIsolated(), config.security().scram());
     }
 
@@ -124,7 +124,7 @@ public final class NodeSecurity implements ChangeListener {
                         peers,
                         sources.clock()));
         Revocations revocations =
-                closing.add("revocations", new Revocations(parts.accounts, parts.sessions, sources.ticker()));
+                closing.add("revocations", new Revocations(parts.logins, parts.sessions, sources.ticker()));
         // The bus does not bring a node its own events, and its log may be stuck or absent.
         relay.onPublished(revocations::told);
         ChallengeAnswers answers =
@@ -349,6 +349,6 @@ public final class NodeSecurity implements ChangeListener {
             ClusterBus bus,
             SecretSealer secrets,
             StoreSecret keys,
-            ReplicatedAccounts accounts,
+            PasswordLogins logins,
             Sessions sessions) {}
 }

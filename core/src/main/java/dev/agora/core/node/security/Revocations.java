@@ -11,7 +11,7 @@ import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Throttle;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.UnavailableException;
-import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.session.Sessions;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -38,7 +38,7 @@ final class Revocations implements BusListener, AutoCloseable {
     private static final String BEHIND =
             "This node is behind the others and cannot confirm your credential: log in again";
 
-    private final ReplicatedAccounts accounts;
+    private final PasswordLogins logins;
     private final Sessions sessions;
     private final Ticker ticker;
     private final Lane lane = new Lane("revocations");
@@ -46,8 +46,8 @@ final class Revocations implements BusListener, AutoCloseable {
     /** Since when the confirmations have found this node behind. Confined to the lane. */
     private OptionalLong behindSince = OptionalLong.empty();
 
-    Revocations(ReplicatedAccounts accounts, Sessions sessions, Ticker ticker) {
-        this.accounts = accounts;
+    Revocations(PasswordLogins logins, Sessions sessions, Ticker ticker) {
+        this.logins = logins;
         this.sessions = sessions;
         this.ticker = ticker;
     }
@@ -66,7 +66,7 @@ final class Revocations implements BusListener, AutoCloseable {
     void told(ClusterEvent event) {
         if (event instanceof CredentialRevoked(AccountId account)) {
             // The new credential is committed; without word from the leader nothing older may be trusted.
-            Thread.ofVirtual().name("revocation").start(() -> end(account, accounts.catchUp()));
+            Thread.ofVirtual().name("revocation").start(() -> end(account, logins.catchUp()));
         }
     }
 
@@ -93,23 +93,23 @@ final class Revocations implements BusListener, AutoCloseable {
 
     /** Tries until this node has caught up. The log then has brought each revocation. */
     private void confirm() {
-        Freshness freshness = accounts.doubts().settle();
+        Freshness freshness = logins.doubts().settle();
         if (freshness != Freshness.NEWEST) {
             confirmations.plan();
         }
         long now = ticker.nanos();
         behindSince = freshness == Freshness.BEHIND ? OptionalLong.of(behindSince.orElse(now)) : OptionalLong.empty();
         if (now - behindSince.orElse(now) >= MOST_BEHIND.toNanos()) {
-            accounts.doubts().addAll();
-            accounts.forgetVerified();
+            logins.doubts().addAll();
+            logins.forgetVerified();
             sessions.endUnless(_ -> false, BEHIND);
         }
     }
 
     private void end(AccountId account, boolean isKnown) {
         if (!isKnown || !endRevoked(account::equals)) {
-            accounts.doubts().add(account);
-            accounts.forgetVerified(); // One may have been accepted since the event.
+            logins.doubts().add(account);
+            logins.forgetVerified(); // One may have been accepted since the event.
             confirmations.plan();
             sessions.endUnless(who -> !who.account().equals(account), UNCONFIRMED);
         }
@@ -119,7 +119,7 @@ final class Revocations implements BusListener, AutoCloseable {
     private boolean endRevoked(Predicate<AccountId> concerned) {
         try {
             sessions.endUnless(
-                    who -> !concerned.test(who.account()) || accounts.isCurrent(who.account(), who.credential()),
+                    who -> !concerned.test(who.account()) || logins.isCurrent(who.account(), who.credential()),
                     Sessions.REVOKED);
             return true;
         } catch (UnavailableException unreadable) {

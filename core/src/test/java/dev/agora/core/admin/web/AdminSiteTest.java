@@ -197,7 +197,7 @@ final class AdminSiteTest extends OnAdminSite {
 
     @Test
     void takesItsOwnTokenAndNoneForMail() throws Exception {
-        LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.accounts.vouch(ADMIN);
+        LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.logins.vouch(ADMIN);
         String token = tokens.issue(ada.account(), ada.credential(), AccessTokens.Use.PROGRAM, Duration.ofDays(1));
         String own = tokens.issue(ada.account(), ada.credential(), AccessTokens.Use.ADMINISTRATION, Duration.ofDays(1));
         String basic = Base64.getEncoder().encodeToString((ADMIN + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
@@ -209,7 +209,7 @@ final class AdminSiteTest extends OnAdminSite {
 
     @Test
     void signsInByALinkOnce() throws Exception {
-        LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.accounts.vouch(ADMIN);
+        LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.logins.vouch(ADMIN);
         AccountId account = ada.account();
         String link = "{\"link\":\"" + signIn.link(account, ada.credential()) + "\"}";
 
@@ -219,8 +219,8 @@ final class AdminSiteTest extends OnAdminSite {
 
     @Test
     void refusesTheLinkOfAnotherNodeOrAnEarlierStart() throws Exception {
-        LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.accounts.vouch(ADMIN);
-        SignIn other = new SignIn(node.accounts, tokens, ended, node.accounts::role, () -> "test");
+        LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.logins.vouch(ADMIN);
+        SignIn other = new SignIn(node.logins, tokens, ended, node.accounts::role, () -> "test");
         String link = "{\"link\":\"" + other.link(ada.account(), ada.credential()) + "\"}";
 
         HttpResponse<String> answer = send("POST", "/session", link, "Origin", site);
@@ -233,7 +233,7 @@ final class AdminSiteTest extends OnAdminSite {
     void refusesAnAppPasswordAndItsTokens() throws Exception {
         WriteResult<String> made = new AppPasswords(node.store, node.writer, Sources.system()).add(ADMIN, "phone");
         String password = ((WriteResult.Done<String>) made).value();
-        LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.accounts.verify(ADMIN, password);
+        LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.logins.verify(ADMIN, password);
         Function<AccessTokens.Use, String> token =
                 use -> tokens.issue(ada.account(), ada.credential(), use, SignIn.LINK_VALIDITY);
         String form = "{\"name\":\"" + ADMIN + "\",\"password\":\"" + password + "\"}";

@@ -72,7 +72,7 @@ abstract class OnAdminSite {
 
         tokens = new AccessTokens(
                 new SecretSealer(() -> List.of(key), RandomSource.secure()::bytes),
-                node.accounts,
+                node.logins,
                 () -> Instant.now().plus(skipped));
         Map<String, AdminHandler> handlers = new HashMap<>();
         for (AdminMethod method : AdminMethod.ALL) {
@@ -92,7 +92,7 @@ abstract class OnAdminSite {
             return JsonNodeFactory.instance.objectNode();
         });
         ended = new EndedSessions(node.store, node.writer, WallClock.system());
-        signIn = new SignIn(node.accounts, tokens, ended, node.accounts::role, () -> "test");
+        signIn = new SignIn(node.logins, tokens, ended, node.accounts::role, () -> "test");
         AdminSite service = new AdminSite(
                 new HealthService(List::of),
                 signIn,

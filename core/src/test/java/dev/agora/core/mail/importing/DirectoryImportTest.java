@@ -377,7 +377,7 @@ class DirectoryImportTest {
             AccountId ann = ann(kept);
             List<StoredObject> stored = kept.store.read(reads -> reads.objects(ann, ObjectKind.APP_PASSWORD));
             assertThat(stored).hasSize(1);
-            assertThat(kept.accounts.verify(ANN, ((WriteResult.Done<String>) made).value()))
+            assertThat(kept.logins.verify(ANN, ((WriteResult.Done<String>) made).value()))
                     .isInstanceOf(LoginOutcome.Accepted.class);
         }
     }

@@ -55,7 +55,7 @@ final class BackupNode implements AutoCloseable {
         StoreSecret secret = secret(home, KeyRing.of(TestKeys.named(key)));
         SecretSealer sealer = secret.secrets(mail.store);
         certificates = new StoredCertificates(mail.store, mail.writer, sealer, WallClock.system());
-        tokens = new AccessTokens(sealer, mail.accounts, WallClock.system());
+        tokens = new AccessTokens(sealer, mail.logins, WallClock.system());
         Imports imports = new Imports(
                 data, mail.store, mail.writer, mail.log, mail.bodies, () -> mail.noSpace, resyncs::incrementAndGet);
         Backups backups = new Backups(
@@ -95,7 +95,7 @@ final class BackupNode implements AutoCloseable {
     }
 
     String token() {
-        var ann = (LoginOutcome.Accepted) mail.accounts.vouch(ANN);
+        var ann = (LoginOutcome.Accepted) mail.logins.vouch(ANN);
         return tokens.issue(ann.account(), ann.credential(), Use.PROGRAM, Duration.ofDays(1));
     }
 

@@ -38,8 +38,8 @@ final class TokenAdminTest {
         node = new SingleNodeMail(folder);
         node.addAccount(ADA, "a good password");
         KeyRing ring = KeyRing.of(TestKeys.named("a key of these tests"));
-        tokens = new AccessTokens(
-                new SecretSealer(ring, RandomSource.secure()::bytes), node.accounts, WallClock.system());
+        tokens =
+                new AccessTokens(new SecretSealer(ring, RandomSource.secure()::bytes), node.logins, WallClock.system());
     }
 
     @AfterEach
@@ -87,7 +87,7 @@ final class TokenAdminTest {
 
     private TokenAdmin admin() {
         SignIn signIn = new SignIn(
-                node.accounts,
+                node.logins,
                 tokens,
                 new EndedSessions(node.store, node.writer, WallClock.system()),
                 node.accounts::role,

@@ -135,19 +135,19 @@ class UnfinishedRestoreIT {
     @Test
     void countsNoLoginOfAMissingAccountAsAGuess() throws IOException {
         LoginOutcome noGuess = new LoginOutcome.Denied(true);
-        ScramLogins scram = new StoredScram(node.accounts, () -> TestKeys.named("of the salts"));
-        assertThat(node.accounts.verify(BOB, "of his phone")).isEqualTo(noGuess);
+        ScramLogins scram = new StoredScram(node.logins, () -> TestKeys.named("of the salts"));
+        assertThat(node.logins.verify(BOB, "of his phone")).isEqualTo(noGuess);
 
         restoreAnn();
 
-        assertThat(node.accounts.verify(BOB, "of his phone")).isInstanceOf(LoginOutcome.Unavailable.class);
-        assertThat(node.accounts.verify(BOB, "of his laptop")).isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(node.logins.verify(BOB, "of his phone")).isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(node.logins.verify(BOB, "of his laptop")).isInstanceOf(LoginOutcome.Unavailable.class);
         assertThat(scram.verify(new ScramLogins.Proof(BOB, scram.salting(BOB), "", ""), Optional.empty())
                         .outcome())
                 .isInstanceOf(LoginOutcome.Unavailable.class);
-        assertThat(node.accounts.verify(ANN, "a guess")).isEqualTo(new LoginOutcome.Denied());
+        assertThat(node.logins.verify(ANN, "a guess")).isEqualTo(new LoginOutcome.Denied());
         imports.restored();
-        assertThat(node.accounts.verify(BOB, "a guess")).isEqualTo(new LoginOutcome.Denied());
+        assertThat(node.logins.verify(BOB, "a guess")).isEqualTo(new LoginOutcome.Denied());
     }
 
     @Test
@@ -204,7 +204,7 @@ class UnfinishedRestoreIT {
         node.write(new Command.CreateAccount(ANN, "hash"));
         node.loss.importWaits(Optional.of("the folder cannot be read"));
 
-        assertThat(node.accounts.verify(BOB, "of his phone")).isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(node.logins.verify(BOB, "of his phone")).isInstanceOf(LoginOutcome.Unavailable.class);
     }
 
     @Test

@@ -25,7 +25,7 @@ class ChangeRelayTest {
         try (SingleNodeMail node = new SingleNodeMail(folder);
                 LoneBus alone = new LoneBus()) {
             ChangeRelay relay = new ChangeRelay();
-            relay.connect(node.notifier, alone.bus(), node.accounts);
+            relay.connect(node.notifier, alone.bus(), node.logins);
             Position position = new Position(4711);
 
             relay.committed(

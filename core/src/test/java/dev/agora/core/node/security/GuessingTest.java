@@ -46,7 +46,7 @@ final class GuessingTest {
                 folder,
                 new AddressPolicy(3, 3, day, day, AddressRanges.none(), AddressRanges.none()),
                 new CopyOnWriteArrayList<>());
-        logins = new GuardedAuthenticator(node.accounts, Optional.empty(), security.blocking, new LoginCounts());
+        logins = new GuardedAuthenticator(node.logins, Optional.empty(), security.blocking, new LoginCounts());
     }
 
     @AfterEach
@@ -104,7 +104,7 @@ final class GuessingTest {
         node.log.hasMajority = false;
         node.log.isolation = Optional.of("no majority is in sight");
 
-        try (Revocations revocations = new Revocations(node.accounts, sessions, Ticker.system())) {
+        try (Revocations revocations = new Revocations(node.logins, sessions, Ticker.system())) {
             revocations.told(new CredentialRevoked(login.account()));
             await().atMost(Duration.ofMinutes(1)).until(() -> session.ended().isPresent());
         }

@@ -7,7 +7,7 @@ import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.security.Authenticator.LoginOutcome;
-import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.session.Sessions;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class MissedRevocationsTest {
     private final AtomicInteger confirmations = new AtomicInteger();
 
     private SingleNodeMail node;
-    private ReplicatedAccounts accounts;
+    private PasswordLogins logins;
     private LoginOutcome.Accepted login;
     private Sessions.Session session;
     private Revocations revocations;
@@ -39,16 +39,12 @@ final class MissedRevocationsTest {
     void logIn(@TempDir Path folder) {
         node = new SingleNodeMail(folder, Duration.ofMillis(500));
         node.addAccount(ANN, "secret");
-        accounts = new ReplicatedAccounts(
-                node.store,
-                node.writer,
-                RandomSource.secure(),
-                new ReplicatedAccounts.Policy(true, false),
-                () -> false);
-        login = (LoginOutcome.Accepted) accounts.vouch(ANN);
+        logins = new PasswordLogins(
+                node.store, node.writer, RandomSource.secure(), new PasswordLogins.Policy(true, false), () -> false);
+        login = (LoginOutcome.Accepted) logins.vouch(ANN);
         Sessions sessions = new Sessions(node.notifier);
         session = sessions.open(new Sessions.Who("imap", login.account(), login.credential()));
-        revocations = new Revocations(accounts, sessions, () -> {
+        revocations = new Revocations(logins, sessions, () -> {
             confirmations.incrementAndGet();
             return now.get();
         });
@@ -95,16 +91,16 @@ final class MissedRevocationsTest {
         revocations.told(new CredentialRevoked(login.account()));
         await().atMost(LIMIT).until(() -> session.ended().isPresent());
 
-        assertThat(accounts.verify(ANN, "secret")).isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(logins.verify(ANN, "secret")).isInstanceOf(LoginOutcome.Unavailable.class);
 
         cutOff(false);
         assertThat(token()).isEqualTo(login);
         cutOff(true);
-        assertThat(accounts.verify(ANN, "secret")).isEqualTo(login);
+        assertThat(logins.verify(ANN, "secret")).isEqualTo(login);
     }
 
     private LoginOutcome token() {
-        return accounts.recognize(login.account(), login.credential());
+        return logins.recognize(login.account(), login.credential());
     }
 
     private void cutOff(boolean isCut) {

@@ -8,7 +8,7 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
-import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.store.AbsentStore;
 import dev.agora.core.store.command.Command;
@@ -39,8 +39,8 @@ final class RevocationsTest {
         Sessions sessions = new Sessions(node.notifier);
         sessions.open(new Sessions.Who("imap", account, "old")).onEnd(ended::complete);
         revocations = new Revocations(
-                new ReplicatedAccounts(
-                        replica, node.writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD, () -> false),
+                new PasswordLogins(
+                        replica, node.writer, RandomSource.secure(), PasswordLogins.Policy.STANDARD, () -> false),
                 sessions,
                 Ticker.system());
         replica.leaveAfter(0);

@@ -6,6 +6,7 @@ import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.security.ScramLogins;
 import dev.agora.core.security.StoredScram;
@@ -41,7 +42,7 @@ final class ScramMechanismTest {
     void start() {
         node = new SingleNodeMail(folder);
         node.write(new Command.CreateAccount("user", PENCIL));
-        logins = new StoredScram(node.accounts, () -> TestKeys.named("of SCRAM's tests"));
+        logins = new StoredScram(node.logins, () -> TestKeys.named("of SCRAM's tests"));
         scram = new ScramMechanism(logins, Optional.empty(), SERVER_NONCE);
     }
 
@@ -55,7 +56,7 @@ final class ScramMechanismTest {
         assertThat(scram.respond(FIRST))
                 .isEqualTo(new Step.Challenge("r=" + NONCE + ",s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096"));
         assertThat(scram.respond(LAST)).isEqualTo(new Step.Challenge("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4="));
-        assertThat(scram.respond("")).isEqualTo(new Step.Done(node.accounts.vouch("user")));
+        assertThat(scram.respond("")).isEqualTo(new Step.Done(node.logins.vouch("user")));
     }
 
     @Test
@@ -92,15 +93,15 @@ final class ScramMechanismTest {
 
     @Test
     void answersForANameWithoutAccountAsForAnyOther() {
-        ReplicatedAccounts.Policy keeping = new ReplicatedAccounts.Policy(false, true);
-        ReplicatedAccounts accounts =
-                new ReplicatedAccounts(node.store, node.writer, RandomSource.secure(), keeping, () -> false);
-        accounts.add("ada@example.org", "pencil");
+        PasswordLogins.Policy keeping = new PasswordLogins.Policy(false, true);
+        PasswordLogins passwords =
+                new PasswordLogins(node.store, node.writer, RandomSource.secure(), keeping, () -> false);
+        new ReplicatedAccounts(node.store, node.writer, passwords).add("ada@example.org", "pencil");
         ScramLogins.Salting real = logins.salting("ada@example.org");
 
         ScramLogins.Salting invented = logins.salting("nobody");
 
-        assertThat(accounts.verify("ada@example.org", "pencil")).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(passwords.verify("ada@example.org", "pencil")).isInstanceOf(LoginOutcome.Accepted.class);
         assertThat(invented).isEqualTo(logins.salting("NOBODY")).isNotEqualTo(logins.salting("anybody"));
         assertThat(invented.rounds()).isEqualTo(real.rounds());
         assertThat(invented.salt()).hasSameSizeAs(real.salt());
