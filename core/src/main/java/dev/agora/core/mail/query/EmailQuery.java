@@ -123,7 +123,7 @@ public final class EmailQuery {
         return mail.read(account, view -> {
             workspace.release(workspace.used() - usedBefore); // A front end may run this again, on another replica.
             Position state = searched.orElseGet(() -> view.state(ChangeType.EMAIL));
-            return read.apply(new QueryRun(mail, view, state, question, found, indexes, workspace));
+            return read.apply(new QueryRun(mail, view, state, question, new FilterHits(found), indexes, workspace));
         });
     }
 

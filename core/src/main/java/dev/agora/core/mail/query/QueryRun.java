@@ -27,7 +27,6 @@ import dev.agora.core.runtime.Portions;
 import dev.agora.core.runtime.SortedRows;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.Workspace;
-import dev.agora.core.search.FoundEmails;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -58,11 +57,7 @@ public final class QueryRun {
 
     private final Question question;
     private final QueryScope scope;
-    private final Map<EmailFilter, List<FoundEmails>> found;
-
-    /** The hits of the words that the filter demands in any case. */
-    private final List<FoundEmails> demanded;
-
+    private final FilterHits hits;
     private final MailboxIndexes indexes;
     private final Workspace workspace;
     private final ThreadFlags threads;
@@ -84,7 +79,7 @@ public final class QueryRun {
             AccountView view,
             Position state,
             Question question,
-            Map<EmailFilter, List<FoundEmails>> found,
+            FilterHits hits,
             MailboxIndexes indexes,
             Workspace workspace) {
         this.mail = mail;
@@ -99,10 +94,7 @@ public final class QueryRun {
         this.workspace = workspace;
         this.question = question;
         this.scope = QueryScope.of(question.filter());
-        this.found = found;
-        this.demanded = QueryScope.conditions(question.filter())
-                .flatMap(condition -> hits(condition).stream())
-                .toList();
+        this.hits = hits;
         this.threads = new ThreadFlags(view::threads, workspace);
     }
 
@@ -128,8 +120,7 @@ public final class QueryRun {
         if (halves.isEmpty()) {
             gather(results, listed);
         }
-        halves.forEach(
-                half -> new QueryRun(mail, view, state, half, found, indexes, workspace).gather(results, listed));
+        halves.forEach(half -> new QueryRun(mail, view, state, half, hits, indexes, workspace).gather(results, listed));
         return results.found(state);
     }
 
@@ -157,11 +148,10 @@ public final class QueryRun {
         if (!results.wantsMore()) {
             return;
         }
-        Optional<List<EmailId>> withWords = demanded.stream()
-                .flatMap(some -> some.latest().stream())
-                .findFirst()
-                .filter(ids -> ids.size() <= listed);
-        if (withWords.isPresent() && !question.isLatestFirst()) {
+        Optional<List<EmailId>> latest = hits.demanded(question.filter());
+        Optional<List<EmailId>> withWords =
+                latest.or(() -> hits.few(question.filter())).filter(ids -> ids.size() <= listed);
+        if (withWords.isPresent() && (latest.isEmpty() || !question.isLatestFirst())) {
             sorted(results, visitor -> visitFound(withWords.get(), EmailObject.PORTION, visitor));
         } else if (withWords.isPresent()) {
             ordered(
@@ -308,7 +298,7 @@ public final class QueryRun {
         Portions<EmailId> portions = new Portions<>(EmailObject.PORTION, ids -> visit(view.emails(ids), visitor));
         walk((email, _) -> {
             turns.next();
-            return !isInAll(demanded, email) || portions.add(email);
+            return !hits.mayFit(question.filter(), email) || portions.add(email);
         });
         portions.flush();
     }
@@ -353,17 +343,9 @@ public final class QueryRun {
                 all ? threads.allHave(email.thread(), flag) : threads.someHave(email.thread(), flag);
             case EmailFilter.HasAttachment _ ->
                 summary().filter(EncodedSummary::hasAttachment).isPresent();
-            case EmailFilter.HasWords _ -> isInAll(hits(filter), email.id());
-            case EmailFilter.HasHeader header -> isInAll(hits(filter), email.id()) && hasHeader(header);
+            case EmailFilter.HasWords _ -> hits.mayFit(filter, email.id());
+            case EmailFilter.HasHeader header -> hits.mayFit(filter, email.id()) && hasHeader(header);
         };
-    }
-
-    private List<FoundEmails> hits(EmailFilter condition) {
-        return found.getOrDefault(condition, List.of());
-    }
-
-    private static boolean isInAll(List<FoundEmails> hits, EmailId email) {
-        return hits.stream().allMatch(some -> some.test(email.value()));
     }
 
     private boolean hasHeader(EmailFilter.HasHeader wanted) {

@@ -86,6 +86,26 @@ final class SharedReadsTest extends OnJmapNode {
     }
 
     @Test
+    void readsOnlyTheMessagesWithOneOfSeveralWords() throws IOException {
+        String either = "{'operator':'OR','conditions':[{'body':'e7'},{'text':'e7'},{'body':'e300','minSize':1},%s]}";
+        var _ = node.node.counted.takeRows();
+
+        assertThat(query(either.formatted("{'from':'nobody'}"))).containsExactlyInAnyOrder("e7", "e300");
+        assertThat(node.node.counted.takeRows()).isLessThan(MESSAGES / 10);
+        assertThat(query(either.formatted("{'minSize':1}"))).hasSameSizeAs(query("{}"));
+        assertThat(query(either.formatted("{'operator':'NOT','conditions':[{'body':'of'}]}")))
+                .containsExactlyInAnyOrder("e7", "e300");
+    }
+
+    @Test
+    void ordersAlternativesAsAWalkDoes() throws IOException {
+        List<String> all = query("{}");
+
+        assertThat(query("{'operator':'OR','conditions':[{'body':'e7'},{'body':'of'}]}"))
+                .isEqualTo(all);
+    }
+
+    @Test
     void findsAPartOfASignatureWhichTheIndexLacks() throws IOException {
         node.append("DKIM-Signature: b=K1nQzPj0xW7v+Lm3Tq9/Yb5Rc8Hd2Gs6Fe4A=\r\n\r\n");
 
