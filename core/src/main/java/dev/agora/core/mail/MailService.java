@@ -7,6 +7,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Metadata;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.PositionRange;
+import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
@@ -80,6 +81,9 @@ public interface MailService {
 
     /** Those of {@code uids} whose messages have ids that pass; quick, for no message is read. */
     UidSet withEmails(AccountId account, MailboxId mailbox, UidSet uids, FoundEmails emails);
+
+    /** The messages of a thread that are in a mailbox. Reads each message of the thread. */
+    UidSet inThread(AccountId account, MailboxId mailbox, ThreadId thread);
 
     /** Those of {@code uids} whose messages changed after a position, and perhaps more. Costs what changed, not what the mailbox holds. */
     UidSet changedAmong(AccountId account, MailboxId mailbox, UidSet uids, Position since);

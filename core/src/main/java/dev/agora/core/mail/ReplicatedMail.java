@@ -9,6 +9,7 @@ import dev.agora.core.model.Metadata;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.PositionRange;
 import dev.agora.core.model.Reason;
+import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
@@ -214,6 +215,11 @@ public final class ReplicatedMail implements MailService {
                     .map(few -> messages.uids(mailbox, few).and(uids))
                     .orElseGet(() -> messages.uids(mailbox, uids, emails));
         });
+    }
+
+    @Override
+    public UidSet inThread(AccountId account, MailboxId mailbox, ThreadId thread) {
+        return store.read(reads -> reads.messages(account).uids(mailbox, thread));
     }
 
     @Override

@@ -30,6 +30,13 @@ public final class FoundEmails implements LongPredicate {
         this.latest = List.copyOf(latest);
     }
 
+    /** These, the latest received first. */
+    public static FoundEmails of(List<EmailId> latest) {
+        Roaring64Bitmap emails = new Roaring64Bitmap();
+        latest.forEach(email -> emails.add(email.value()));
+        return new FoundEmails(emails, false, latest);
+    }
+
     /** Reads what {@link #emails()} gave. @throws IOException when that was something else */
     static FoundEmails of(byte[] emails, boolean isOthers, List<EmailId> latest) throws IOException {
         Roaring64Bitmap read = new Roaring64Bitmap();

@@ -34,7 +34,6 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
@@ -157,12 +156,25 @@ public final class MessageReads {
 
     /** UIDs of those of some messages that are in a mailbox. */
     public UidSet uids(MailboxId mailbox, List<EmailId> some) {
+        return lookUp(mailbox, some::forEach);
+    }
+
+    /** The same for the messages of a thread. */
+    public UidSet uids(MailboxId mailbox, ThreadId thread) {
+        return lookUp(mailbox, each -> threads(Set.of(thread), each));
+    }
+
+    private UidSet lookUp(MailboxId mailbox, Consumer<Consumer<EmailId>> source) {
         UidSet.Builder uids = new UidSet.Builder();
-        some.stream()
-                .gather(Gatherers.windowFixed(WHOLE_ROWS))
-                .flatMap(ids -> emails(ids).stream())
-                .flatMap(email -> email.in(mailbox).stream())
-                .forEach(place -> uids.add(place.uid().value()));
+        Portions<EmailId> portions = new Portions<>(WHOLE_ROWS, ids -> {
+            Turns.inner().next();
+            emails(ids)
+                    .forEach(email -> email.in(mailbox)
+                            .ifPresent(place -> uids.add(place.uid().value())));
+            return true;
+        });
+        source.accept(portions::add);
+        portions.flush();
         return uids.build();
     }
 

@@ -17,7 +17,6 @@ import dev.agora.core.model.Reason;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.search.FoundEmails;
-import dev.agora.core.search.SearchHits;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.security.ReplicatedAccounts;
@@ -418,8 +417,8 @@ class ReplicatedMailTest {
         }
         List<EmailId> emails = rows(ann, inbox).stream().map(MessageRow::email).toList();
 
-        FoundEmails one = SearchHits.of(List.of(emails.get(1)));
-        FoundEmails many = SearchHits.of(emails.subList(2, 20).reversed());
+        FoundEmails one = FoundEmails.of(List.of(emails.get(1)));
+        FoundEmails many = FoundEmails.of(emails.subList(2, 20).reversed());
 
         assertThat(mail.withEmails(ann, inbox, UidSet.range(1, 20), one)).isEqualTo(UidSet.of(2));
         assertThat(mail.withEmails(ann, inbox, UidSet.range(3, 20), one)).isEqualTo(UidSet.EMPTY);

@@ -74,6 +74,10 @@ class HeaderSearchTest extends OneImapNode {
     @CsvSource({
         "TO '(at home)', 200",
         "TO home, 0",
+        "HEADER x-token '', 200",
+        "HEADER Token '', 0",
+        "TO '', 200",
+        "CC '', 0",
         "SUBJECT example, 0",
         "NOT FROM joann, 167",
         "HEADER DKIM-Signature 0xW7v, 200",

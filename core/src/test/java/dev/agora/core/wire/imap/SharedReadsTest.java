@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command about many messages asks the store far less often than once for each: on a front end each read is a call to another node. */
@@ -91,6 +92,38 @@ class SharedReadsTest extends OneImapNode {
             assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
             assertThat(ask(socket, "d SEARCH RETURN (COUNT) SINCE 1-Jan-1961", "d OK"))
                     .contains("COUNT 1003");
+        }
+    }
+
+    /** A message that is read costs two rows at least. */
+    @ParameterizedTest
+    @CsvSource({
+        "(MIN) LARGER 1, MIN 1, 900",
+        "(MAX) LARGER 1, MAX 1000, 900",
+        "(PARTIAL -2:-3) LARGER 1, PARTIAL (-2:-3 998:999), 900",
+        "(ALL) EMAILID e77, ALL 77, 20",
+        "(ALL) THREADID t77, ALL 77, 20",
+        "(COUNT) OR THREADID other EMAILID other, COUNT 0, 20",
+        "(COUNT) HEADER X-Absent \"\", COUNT 0, 20"
+    })
+    void readsOnlyWhatTheReplyDependsOn(String search, String reply, long mostRows) throws IOException {
+        assertThat(node.search.find(account, new Words(Words.Field.TEXT, "indexed"), Duration.ofMinutes(1)))
+                .isPresent();
+        try (Socket socket = select()) {
+            var _ = node.counted.takeRows();
+
+            assertThat(ask(socket, "c SEARCH RETURN " + search, "c OK")).contains(") " + reply + "\r\n");
+            assertThat(node.counted.takeRows()).isLessThan(mostRows);
+        }
+    }
+
+    @Test
+    void looksBeyondMatchesThatAnotherSessionHasExpunged() throws IOException {
+        try (Socket reader = select();
+                Socket writer = select()) {
+            ask(writer, "c STORE 500:* +FLAGS.SILENT \\Deleted\r\nd EXPUNGE", "d OK");
+
+            assertThat(ask(reader, "c SEARCH RETURN (MAX) LARGER 1", "c OK")).contains(" MAX 499\r\n");
         }
     }
 

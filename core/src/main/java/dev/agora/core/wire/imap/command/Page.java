@@ -10,10 +10,15 @@ import dev.agora.core.model.UidSet;
  * @param isFromEnd whether it is counted from the end
  */
 public record Page(long first, long last, boolean isFromEnd) {
+    /** How many results lie before the page's far end, that end included. */
+    public long reach() {
+        return Math.max(first, last);
+    }
+
     /** Those of the results that are on the page. */
     public UidSet of(UidSet results) {
         long near = Math.min(first, last);
-        long far = Math.min(Math.max(first, last), results.size());
+        long far = Math.min(reach(), results.size());
         if (near > far) {
             return UidSet.EMPTY;
         }

@@ -25,9 +25,10 @@ public final class HeaderHits {
         if (own == Words.Field.SUBJECT || (own != null && !SearchText.needsWrittenAddresses(key.text()))) {
             return index.apply(new Words(own, key.text()));
         }
-        // The index does not know which of the other fields has the text.
-        return Words.inHeader(key.field(), key.text())
-                .map(words -> new TextHits(index.apply(words).may(), FoundEmails.ALL))
-                .orElse(TextHits.UNKNOWN);
+        // The index does not know which of the other fields has the text. It has their names too.
+        Words words = Words.inHeader(key.field(), key.text())
+                .filter(_ -> !key.text().isBlank())
+                .orElseGet(() -> new Words(Words.Field.HEADERS, key.field() + ":"));
+        return new TextHits(index.apply(words).may(), FoundEmails.ALL);
     }
 }

@@ -23,29 +23,34 @@ final class MessageSearch {
     /** A round also lasts so many times as long as asking the indexes took, however many keys and messages there are. */
     private static final int ROUND_TIMES = 8;
 
-    /** Messages that are read between two looks at the time. */
+    /** Messages that are read before the search decides how to go on. */
     private static final int PORTION = 400;
 
     private final Client client;
     private final SelectedMailbox mailbox;
+    private final Instant now;
     private @Nullable String unavailable;
     private boolean lacksExpunged;
 
     MessageSearch(Client client) {
         this.client = client;
         this.mailbox = client.selected();
+        this.now = client.services.sources().clock().instant().truncatedTo(ChronoUnit.MILLIS);
     }
 
     /**
-     * What matches; empty when the command was answered with a reason, or nobody waits any more. A message that another client has expunged matches nothing
+     * The wanted matches, and perhaps others; empty when the command was answered with a reason, or nobody waits any more. A message that another client has expunged matches nothing
      * (RFC 2180 §4.3), because the indexes of flags and words no longer know it.
      */
-    Optional<UidSet> find(String tag, SearchKey key) {
-        return matching(tag, key).map(found -> {
+    Optional<UidSet> find(String tag, SearchKey key, WantedMatches wanted) {
+        return matching(tag, key, wanted).flatMap(found -> {
             // Read after the search, so that an expunge during the search counts too.
             UidSet present = mailbox.present();
             lacksExpunged = present.size() < mailbox.uids().size();
-            return found.and(present);
+            // A message that was not read may have to take the place of an expunged one.
+            boolean isEnough =
+                    wanted.equals(WantedMatches.ALL) || found.without(present).isEmpty();
+            return isEnough ? Optional.of(found.and(present)) : find(tag, key, WantedMatches.ALL);
         });
     }
 
@@ -54,14 +59,13 @@ final class MessageSearch {
         client.ok(tag, lacksExpunged ? "[EXPUNGEISSUED] " + command : command);
     }
 
-    private Optional<UidSet> matching(String tag, SearchKey key) {
+    private Optional<UidSet> matching(String tag, SearchKey key, WantedMatches wanted) {
         if (key.has(SearchKey.ModSeq.class)) {
             client.useCondstore();
         }
-        Instant now = client.services.sources().clock().instant().truncatedTo(ChronoUnit.MILLIS);
-        SearchScope scope = round(key, now, mailbox.uids(), true);
-        while (goesOn() && !scope.open().isEmpty()) {
-            scope = SearchScope.exactly(scope.sure()).or(round(key, now, scope.open(), false));
+        SearchScope scope = SearchScope.atMost(mailbox.uids());
+        for (boolean isFirst = true; goesOn() && !wanted.next(scope, 1).isEmpty(); isFirst = false) {
+            scope = round(key, wanted, scope, isFirst);
         }
         if (unavailable != null) {
             client.out.tagged(tag, "NO [UNAVAILABLE] " + unavailable);
@@ -74,26 +78,32 @@ final class MessageSearch {
     }
 
     /**
-     * Asks the indexes, and reads the messages that they leave open. A search index that is behind catches up from the oldest message. Then a round reads from the
-     * newest one for a while, and leaves the rest open for the next round (ADR 123).
+     * Asks the indexes, and reads the messages that they leave open. While the search index is behind, a round ends after a while, so that the next one
+     * can ask again: the index catches up from the oldest message, and a search mostly reads from the newest (ADR 123).
      */
-    private SearchScope round(SearchKey key, Instant now, UidSet among, boolean isFirst) {
+    private SearchScope round(SearchKey key, WantedMatches wanted, SearchScope before, boolean isFirst) {
         Ticker ticker = client.services.sources().ticker();
         try (Workspace hits = new Workspace(client.transport.roomToKeep(client.account()))) {
             long begun = ticker.nanos();
             TextHints hints = new TextHints(client.services.search(), client.account(), hits, isFirst);
-            SearchScope scope = new SearchNarrowing(mailbox, hints, now).of(key, among);
+            SearchScope scope = new SearchNarrowing(mailbox, hints, now)
+                    .of(key, before.open())
+                    .or(SearchScope.exactly(before.sure()));
             long roundNanos = SHORTEST_ROUND.toNanos() + ROUND_TIMES * (ticker.nanos() - begun);
-            SearchMatcher matcher = matcher(key, now, hints);
-            do {
-                UidSet next = hints.areIncomplete() ? scope.open().last(PORTION) : scope.open();
+            SearchMatcher matcher = matcher(key, hints);
+            for (UidSet next = wanted.next(scope, PORTION);
+                    goesOn() && !next.isEmpty();
+                    next = wanted.next(scope, PORTION)) {
                 scope = scope.afterReading(next, read(matcher, next));
-            } while (goesOn() && !scope.open().isEmpty() && ticker.nanos() - begun < roundNanos);
+                if (ticker.nanos() - begun > roundNanos && hints.areIncomplete()) {
+                    break;
+                }
+            }
             return scope;
         }
     }
 
-    private SearchMatcher matcher(SearchKey key, Instant now, TextHints hints) {
+    private SearchMatcher matcher(SearchKey key, TextHints hints) {
         SearchContext context = new SearchContext(
                 mailbox.uids().size(),
                 mailbox.uids().last(),

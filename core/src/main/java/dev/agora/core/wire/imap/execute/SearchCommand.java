@@ -22,8 +22,10 @@ final class SearchCommand {
     }
 
     void search(ImapCommand.Search search) {
-        Optional<UidSet> found = messages.find(search.tag(), search.key());
-        UidSet named = found.map(all -> named(search, all)).orElse(UidSet.EMPTY);
+        WantedMatches wanted = WantedMatches.of(search);
+        Optional<UidSet> found = messages.find(search.tag(), search.key(), wanted);
+        UidSet named = found.map(all -> all.isEmpty() || wanted.equals(WantedMatches.ALL) ? all : named(search, all))
+                .orElse(UidSet.EMPTY);
         if (search.returns().contains(SearchReturn.SAVE)) {
             mailbox.save(named);
         }
@@ -43,17 +45,10 @@ final class SearchCommand {
         messages.ok(search.tag(), "SEARCH");
     }
 
-    /** All that was found, or only what the reply names when it names some (RFC 9051 §6.4.4.1, RFC 9394 §3.2, RFC 7162 §3.1.10). */
+    /** The matches that a reply names when it names only some. They alone are saved, and count for its MODSEQ (RFC 7162 §3.1.10). */
     private static UidSet named(ImapCommand.Search search, UidSet found) {
-        Set<SearchReturn> returns = search.returns();
-        if (found.isEmpty()
-                || returns.contains(SearchReturn.ALL)
-                || returns.contains(SearchReturn.COUNT)
-                || Set.of(SearchReturn.SAVE).containsAll(returns)) {
-            return found;
-        }
         UidSet some = search.page().map(page -> page.of(found)).orElse(UidSet.EMPTY);
-        return some.or(ends(found, returns));
+        return some.or(ends(found, search.returns()));
     }
 
     private static UidSet ends(UidSet found, Set<SearchReturn> returns) {

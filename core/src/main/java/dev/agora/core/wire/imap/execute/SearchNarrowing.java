@@ -3,9 +3,13 @@ package dev.agora.core.wire.imap.execute;
 import static dev.agora.core.wire.imap.execute.SearchScope.atMost;
 import static dev.agora.core.wire.imap.execute.SearchScope.exactly;
 
+import dev.agora.core.model.EmailId;
+import dev.agora.core.model.Ids;
 import dev.agora.core.model.Position;
+import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.search.FoundEmails;
 import dev.agora.core.search.TextHits;
 import dev.agora.core.search.Words;
 import dev.agora.core.wire.imap.command.SearchKey;
@@ -16,11 +20,12 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/** Finds the {@link SearchScope} of a key: by UID, number, flag, date of arrival, the log of changes and the search index. Confined to one round of a search. */
+/** Finds the {@link SearchScope} of a key: by UID, number, id, flag, date of arrival, the log of changes and the search index. Confined to one round of a search. */
 final class SearchNarrowing {
-    /** A walk along the list of dates, the log of changes or the index of flags may cost half of reading all messages, and a search may have thousands of keys. */
+    /** A walk along a thread, the list of dates, the log of changes or the index of flags may cost half of reading all messages, and a search may have thousands of keys. */
     private static final int MOST_WALKS = 4;
 
     private final SelectedMailbox mailbox;
@@ -59,11 +64,14 @@ final class SearchNarrowing {
             case SearchKey.Header header -> ofText(HeaderHits.of(header, hints::of), among);
             case SearchKey.Body body -> ofText(hints.of(new Words(Words.Field.BODY, body.text())), among);
             case SearchKey.Text text -> ofText(hints.of(new Words(Words.Field.TEXT, text.text())), among);
-            case SearchKey.Date _,
-                    SearchKey.Larger _,
-                    SearchKey.Smaller _,
-                    SearchKey.EmailIdentity _,
-                    SearchKey.ThreadIdentity _ -> atMost(among);
+            case SearchKey.EmailIdentity(String id) ->
+                exactly(mailbox.withEmails(
+                        among,
+                        FoundEmails.of(Ids.EMAIL.number(id).stream()
+                                .mapToObj(EmailId::new)
+                                .toList())));
+            case SearchKey.ThreadIdentity(String id) -> ofThread(Ids.THREAD.number(id), among);
+            case SearchKey.Date _, SearchKey.Larger _, SearchKey.Smaller _ -> atMost(among);
         };
     }
 
@@ -99,6 +107,15 @@ final class SearchNarrowing {
             scope = scope.or(of(key, among));
         }
         return scope;
+    }
+
+    private SearchScope ofThread(OptionalLong thread, UidSet among) {
+        return thread.isEmpty()
+                ? exactly(UidSet.EMPTY)
+                : walked(
+                        among,
+                        () -> Optional.of(mailbox.inThread(new ThreadId(thread.getAsLong()))
+                                .and(among)));
     }
 
     private SearchScope ofReceived(TimeRange range, UidSet among) {

@@ -7,6 +7,7 @@ import dev.agora.core.mail.index.IndexedMailbox;
 import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
+import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
@@ -152,6 +153,10 @@ final class SelectedMailbox implements FlagIndex.Reader {
         // A scan costs the whole range of the UIDs, however few of them are wanted.
         UidSet range = uids().within(among.first(), among.last());
         return client.mail.withEmails(client.account(), id(), range, emails).and(among);
+    }
+
+    UidSet inThread(ThreadId thread) {
+        return client.mail.inThread(client.account(), id(), thread);
     }
 
     /** Whether a command must not change it, which is answered then. */

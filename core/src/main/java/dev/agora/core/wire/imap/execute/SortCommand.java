@@ -44,7 +44,7 @@ final class SortCommand {
     }
 
     void sort(ImapCommand.Sort sort) {
-        Optional<UidSet> found = messages.find(sort.tag(), sort.key());
+        Optional<UidSet> found = messages.find(sort.tag(), sort.key(), WantedMatches.ALL);
         if (found.isPresent()) {
             // A key that is named again decides nothing.
             Set<SortKey.Field> named = EnumSet.noneOf(SortKey.Field.class);
@@ -72,7 +72,7 @@ final class SortCommand {
     }
 
     void threads(ImapCommand.Threads threads) {
-        Optional<UidSet> found = messages.find(threads.tag(), threads.key());
+        Optional<UidSet> found = messages.find(threads.tag(), threads.key(), WantedMatches.ALL);
         if (found.isPresent()) {
             Threading threading = new Threading(threads.algorithm(), client.workspace());
             mailbox.indexes()
