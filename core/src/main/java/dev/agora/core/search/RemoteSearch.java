@@ -18,6 +18,9 @@ import java.util.Optional;
 public final class RemoteSearch implements WordSearch {
     private static final String METHOD = "search-find";
 
+    /** What the index itself may take for a question about a million messages. */
+    private static final Duration QUESTION = Duration.ofSeconds(2);
+
     private final RemoteStore store;
     private final Duration patience;
 
@@ -108,7 +111,9 @@ public final class RemoteSearch implements WordSearch {
                 .build();
         try {
             return FindAnswer.parseFrom(store.ask(
-                    METHOD, request.toByteArray(), timeout.multipliedBy(2).plus(patience)));
+                    METHOD,
+                    request.toByteArray(),
+                    timeout.multipliedBy(2).plus(QUESTION).plus(patience)));
         } catch (IOException garbage) {
             throw unreadable(garbage);
         }

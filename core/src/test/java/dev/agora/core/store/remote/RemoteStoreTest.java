@@ -1,6 +1,7 @@
 package dev.agora.core.store.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +14,8 @@ import dev.agora.core.model.Position;
 import dev.agora.core.rpc.InProcessNodes;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.search.RemoteSearch;
+import dev.agora.core.search.Words;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.LogFormats;
@@ -107,6 +110,18 @@ class RemoteStoreTest {
         assertThat(counts).containsExactly(1, 1);
         List<String> addresses = remote.read(reads -> reads.ofEachAccount(StoredAccount::address));
         assertThat(addresses).hasSize(2);
+    }
+
+    @Test
+    void givesTheSearchIndexTimeThoughNobodyWaitsForNewMail() {
+        reconnect(ROOMY);
+        RemoteSearch.serve(wire.of(new NodeId(1)), first.search, first.store);
+        RemoteSearch.serve(wire.of(new NodeId(2)), second.search, second.store);
+        wire.eachKibibyte = Duration.ofMillis(100);
+        Words kibibyte = new Words(Words.Field.TEXT, "r".repeat(1024));
+
+        assertThatCode(() -> new RemoteSearch(remote, Duration.ofMillis(1)).holding(ADA, kibibyte, Duration.ZERO))
+                .doesNotThrowAnyException();
     }
 
     @Test
