@@ -59,6 +59,8 @@ final class MillionMailbox implements Row {
         answers.put("SEARCH RETURN (COUNT) UNKEYWORD $Junk", "COUNT " + messages);
         answers.put("SEARCH RETURN (COUNT) SUBJECT needle", "COUNT 0");
         answers.put("SEARCH RETURN (COUNT) TEXT haystack", "COUNT 1");
+        answers.put("SEARCH RETURN (PARTIAL -1:-50) LARGER 1000", messages - 49 + ":" + messages + ")");
+        answers.put("SEARCH RETURN (COUNT) THREADID t77", "COUNT 1");
         try (Imap session = door.open(account)) {
             for (var expected : answers.entrySet()) {
                 figures.add(timed(

@@ -2,7 +2,10 @@ package dev.agora.distribution.mail;
 
 import dev.agora.distribution.Imap;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Searches among many signed messages, and mailboxes created one after another. */
 final class SearchAndCreate implements Row {
@@ -13,17 +16,13 @@ final class SearchAndCreate implements Row {
 
     private static final String IN_TEXT = "SEARCH TEXT " + WORD;
 
-    /** As a mail program's search box asks. */
-    private static final String IN_LIST = "SEARCH OR SUBJECT " + WORD + " FROM herald";
-
-    /** The index knows the words of an address, but not that they stand together. */
-    private static final String BY_ADDRESS = "SEARCH TEXT news@herald.example";
-
-    /** As a mail program looks for a message that it has appended. */
-    private static final String BY_ID = "SEARCH HEADER Message-ID <" + WORD + "@herald.example>";
-
-    /** As a mail program fills the folder of a tag. */
-    private static final String BY_KEYWORD = "SEARCH KEYWORD $Work";
+    /** Searches of mail programs: the search box, a contact, an appended message, a tag, and a filter for lists. */
+    private static final List<Search> OTHERS = List.of(
+            new Search("`SEARCH OR SUBJECT … FROM …`", "SEARCH OR SUBJECT " + WORD + " FROM herald", RARITY),
+            new Search("`SEARCH TEXT` for an address", "SEARCH TEXT news@herald.example", RARITY),
+            new Search("`SEARCH HEADER Message-ID …`", "SEARCH HEADER Message-ID <" + WORD + "@herald.example>", 0),
+            new Search("`SEARCH KEYWORD …`", "SEARCH KEYWORD $Work", 1),
+            new Search("`SEARCH HEADER List-Id \"\"`", "SEARCH HEADER List-Id \"\"", 0));
 
     private static final int SEARCHES = 5;
     private static final double SECOND_MILLIS = 1e3;
@@ -34,33 +33,35 @@ final class SearchAndCreate implements Row {
     }
 
     /** Milliseconds of the first search, while the index is behind, and of later ones; mailboxes created in a second. */
-    private record Found(
-            double first,
-            double search,
-            double inList,
-            double byAddress,
-            double byId,
-            double byKeyword,
-            double create) {}
+    private record Found(double first, double search, Map<Search, Double> others, double create) {}
+
+    /** A search that finds {@code hits} among each {@link #RARITY} messages. */
+    private record Search(String name, String command, int hits) {}
 
     @Override
     public List<Figure> measure(Stage stage) throws Exception {
         Found theirs = measure(stage, stage.dovecot());
         Found ours = measure(stage, Stage.door(stage.agora(1).getFirst()));
         String what = "SEARCH TEXT over " + Figure.number(stage.scale().searched());
-        return List.of(
+        List<Figure> figures = new ArrayList<>(List.of(
                 Figure.of(what + ", right after their delivery", "ms", theirs.first(), ours.first(), Bar.NONE),
-                Figure.of(what + ", later", "ms", theirs.search(), ours.search(), Bar.atMost(ours.search(), 20, "ms")),
-                Figure.of("`SEARCH OR SUBJECT … FROM …`, later", "ms", theirs.inList(), ours.inList(), Bar.NONE),
-                Figure.of("`SEARCH TEXT` for an address, later", "ms", theirs.byAddress(), ours.byAddress(), Bar.NONE),
-                Figure.of("`SEARCH HEADER Message-ID …`, later", "ms", theirs.byId(), ours.byId(), Bar.NONE),
-                Figure.of("`SEARCH KEYWORD …`, later", "ms", theirs.byKeyword(), ours.byKeyword(), Bar.NONE),
                 Figure.of(
-                        stage.scale().created() + " × CREATE",
-                        "/s",
-                        theirs.create(),
-                        ours.create(),
-                        Bar.atLeast(ours.create(), 300, "/s")));
+                        what + ", later", "ms", theirs.search(), ours.search(), Bar.atMost(ours.search(), 20, "ms"))));
+        for (Search search : OTHERS) {
+            figures.add(Figure.of(
+                    search.name + ", later",
+                    "ms",
+                    theirs.others.getOrDefault(search, Double.NaN),
+                    ours.others.getOrDefault(search, Double.NaN),
+                    Bar.NONE));
+        }
+        figures.add(Figure.of(
+                stage.scale().created() + " × CREATE",
+                "/s",
+                theirs.create(),
+                ours.create(),
+                Bar.atLeast(ours.create(), 300, "/s")));
+        return figures;
     }
 
     private static Found measure(Stage stage, Door server) throws Exception {
@@ -81,25 +82,18 @@ final class SearchAndCreate implements Row {
             first.take(() -> search(session, IN_TEXT, messages / RARITY));
             stage.pass(stage.scale().warmUp());
             double inText = median(session, IN_TEXT, messages / RARITY);
-            double inList = median(session, IN_LIST, messages);
-            double byAddress = median(session, BY_ADDRESS, messages);
-            double byId = median(session, BY_ID, 0);
             session.command("STORE 1:" + messages / RARITY + " +FLAGS.SILENT ($Work)");
-            double byKeyword = median(session, BY_KEYWORD, messages / RARITY);
+            Map<Search, Double> others = new HashMap<>();
+            for (Search search : OTHERS) {
+                others.put(search, median(session, search.command, messages / RARITY * search.hits));
+            }
             Times create = new Times();
             create.take(() -> {
                 for (int number = 0; number < stage.scale().created(); number++) {
                     session.command("CREATE folder" + number);
                 }
             });
-            return new Found(
-                    first.median(),
-                    inText,
-                    inList,
-                    byAddress,
-                    byId,
-                    byKeyword,
-                    stage.scale().created() * SECOND_MILLIS / create.median());
+            return new Found(first.median(), inText, others, stage.scale().created() * SECOND_MILLIS / create.median());
         }
     }
 
