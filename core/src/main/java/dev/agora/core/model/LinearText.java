@@ -36,7 +36,7 @@ public final class LinearText {
 
     /** With letters and their accents as one character, where Unicode has one (NFC). */
     public static String composed(String text) {
-        // Most mail is within Latin-1, which is always composed (UAX #15 §1.3).
+        // Most mail is within Latin-1, which is always composed (UAX #15).
         return isWithin(StandardCharsets.ISO_8859_1, text) ? text : normalized(text, Normalizer.Form.NFC);
     }
 

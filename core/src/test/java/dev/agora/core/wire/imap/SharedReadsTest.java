@@ -101,6 +101,7 @@ class SharedReadsTest extends OneImapNode {
         "(MIN) LARGER 1, MIN 1, 900",
         "(MAX) LARGER 1, MAX 1000, 900",
         "(PARTIAL -2:-3) LARGER 1, PARTIAL (-2:-3 998:999), 900",
+        "(COUNT) OR THREADID t4294967373 EMAILID e999999999999999999, COUNT 0, 20",
         "(ALL) EMAILID e77, ALL 77, 20",
         "(ALL) THREADID t77, ALL 77, 20",
         "(COUNT) OR THREADID other EMAILID other, COUNT 0, 20",

@@ -10,7 +10,7 @@ import dev.agora.core.model.UidSet;
  * @param isFromEnd whether it is counted from the end
  */
 public record Page(long first, long last, boolean isFromEnd) {
-    /** How many results lie before the page's far end, that end included. */
+    /** How many results there must be to fill the page. */
     public long reach() {
         return Math.max(first, last);
     }

@@ -4,6 +4,7 @@ import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.content.MessageContent;
@@ -23,7 +24,7 @@ final class MessageSearch {
     /** A round also lasts so many times as long as asking the indexes took, however many keys and messages there are. */
     private static final int ROUND_TIMES = 8;
 
-    /** Messages that are read before the search decides how to go on. */
+    /** Messages that are read before a search looks whether it can end, or should ask again. Portions grow by so many while only the end matters. */
     private static final int PORTION = 400;
 
     private final Client client;
@@ -39,8 +40,8 @@ final class MessageSearch {
     }
 
     /**
-     * The wanted matches, and perhaps others; empty when the command was answered with a reason, or nobody waits any more. A message that another client has expunged matches nothing
-     * (RFC 2180 §4.3), because the indexes of flags and words no longer know it.
+     * The wanted matches, and perhaps others; empty when the command was answered with a reason, or nobody waits any more. A message that another client has
+     * expunged matches nothing (RFC 2180 §4.3), because the indexes of flags and words no longer know it.
      */
     Optional<UidSet> find(String tag, SearchKey key, WantedMatches wanted) {
         return matching(tag, key, wanted).flatMap(found -> {
@@ -48,8 +49,7 @@ final class MessageSearch {
             UidSet present = mailbox.present();
             lacksExpunged = present.size() < mailbox.uids().size();
             // A message that was not read may have to take the place of an expunged one.
-            boolean isEnough =
-                    wanted.equals(WantedMatches.ALL) || found.without(present).isEmpty();
+            boolean isEnough = wanted.areAll() || found.without(present).isEmpty();
             return isEnough ? Optional.of(found.and(present)) : find(tag, key, WantedMatches.ALL);
         });
     }
@@ -91,15 +91,16 @@ final class MessageSearch {
                     .or(SearchScope.exactly(before.sure()));
             long roundNanos = SHORTEST_ROUND.toNanos() + ROUND_TIMES * (ticker.nanos() - begun);
             SearchMatcher matcher = matcher(key, hints);
-            for (UidSet next = wanted.next(scope, PORTION);
-                    goesOn() && !next.isEmpty();
-                    next = wanted.next(scope, PORTION)) {
+            boolean isBehind = hints.areIncomplete();
+            UidSet next = wanted.next(scope, isBehind || !wanted.areAll() ? PORTION : Integer.MAX_VALUE);
+            while (true) {
                 scope = scope.afterReading(next, read(matcher, next));
-                if (ticker.nanos() - begun > roundNanos && hints.areIncomplete()) {
-                    break;
+                next = wanted.next(scope, isBehind ? PORTION : PORTION + next.size());
+                if (next.isEmpty() || !goesOn() || (isBehind && ticker.nanos() - begun > roundNanos)) {
+                    return scope;
                 }
+                Turns.inner().end(); // Each read begins a turn of its own, and may be too short to end it.
             }
-            return scope;
         }
     }
 

@@ -24,7 +24,7 @@ final class SearchCommand {
     void search(ImapCommand.Search search) {
         WantedMatches wanted = WantedMatches.of(search);
         Optional<UidSet> found = messages.find(search.tag(), search.key(), wanted);
-        UidSet named = found.map(all -> all.isEmpty() || wanted.equals(WantedMatches.ALL) ? all : named(search, all))
+        UidSet named = found.map(all -> all.isEmpty() || wanted.areAll() ? all : named(search, all))
                 .orElse(UidSet.EMPTY);
         if (search.returns().contains(SearchReturn.SAVE)) {
             mailbox.save(named);

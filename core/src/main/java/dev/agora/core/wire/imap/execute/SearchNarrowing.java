@@ -64,12 +64,7 @@ final class SearchNarrowing {
             case SearchKey.Header header -> ofText(HeaderHits.of(header, hints::of), among);
             case SearchKey.Body body -> ofText(hints.of(new Words(Words.Field.BODY, body.text())), among);
             case SearchKey.Text text -> ofText(hints.of(new Words(Words.Field.TEXT, text.text())), among);
-            case SearchKey.EmailIdentity(String id) ->
-                exactly(mailbox.withEmails(
-                        among,
-                        FoundEmails.of(Ids.EMAIL.number(id).stream()
-                                .mapToObj(EmailId::new)
-                                .toList())));
+            case SearchKey.EmailIdentity(String id) -> ofEmail(Ids.EMAIL.number(id), among);
             case SearchKey.ThreadIdentity(String id) -> ofThread(Ids.THREAD.number(id), among);
             case SearchKey.Date _, SearchKey.Larger _, SearchKey.Smaller _ -> atMost(among);
         };
@@ -109,13 +104,17 @@ final class SearchNarrowing {
         return scope;
     }
 
-    private SearchScope ofThread(OptionalLong thread, UidSet among) {
-        return thread.isEmpty()
-                ? exactly(UidSet.EMPTY)
-                : walked(
-                        among,
-                        () -> Optional.of(mailbox.inThread(new ThreadId(thread.getAsLong()))
-                                .and(among)));
+    private SearchScope ofEmail(OptionalLong number, UidSet among) {
+        List<EmailId> email = number.stream().mapToObj(EmailId::new).toList();
+        return exactly(mailbox.withEmails(among, FoundEmails.of(email)));
+    }
+
+    private SearchScope ofThread(OptionalLong number, UidSet among) {
+        if (number.isEmpty()) {
+            return exactly(UidSet.EMPTY);
+        }
+        ThreadId thread = new ThreadId(number.getAsLong());
+        return walked(among, () -> Optional.of(mailbox.inThread(thread).and(among)));
     }
 
     private SearchScope ofReceived(TimeRange range, UidSet among) {

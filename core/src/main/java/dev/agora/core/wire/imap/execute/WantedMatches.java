@@ -30,6 +30,10 @@ record WantedMatches(long first, long last) {
                         .orElse(returns.contains(SearchReturn.MAX) ? 1L : 0L));
     }
 
+    boolean areAll() {
+        return equals(ALL);
+    }
+
     /** The messages to read next, at most {@code most}; none when the wanted matches are known. */
     UidSet next(SearchScope scope, int most) {
         UidSet open = scope.open();
