@@ -59,7 +59,6 @@ class ReplicatedMailTest {
     private ReplicatedMail mail;
     private ReplicatedDelivery delivery;
     private ReplicatedAccounts accounts;
-    private PasswordLogins logins;
     private AccountId ann;
 
     @BeforeEach
@@ -78,12 +77,11 @@ class ReplicatedMailTest {
         mail = node.mail;
         delivery = node.delivery;
         accounts = node.accounts;
-        logins = node.logins;
     }
 
     @Test
     void countsAWrongPasswordOnceOverSeveralConnections() throws InterruptedException {
-        Callable<LoginOutcome> login = () -> logins.verify("ann@example.org", "old");
+        Callable<LoginOutcome> login = () -> node.logins.verify("ann@example.org", "old");
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             assertThat(threads.invokeAll(Collections.nCopies(5, login)))
@@ -94,13 +92,13 @@ class ReplicatedMailTest {
 
     @Test
     void countsTheSameWrongPasswordOnce() {
-        assertThat(logins.verify("ann@example.org", "old")).isEqualTo(new LoginOutcome.Denied(false));
-        assertThat(logins.verify("ann@example.org", "old")).isEqualTo(new LoginOutcome.Denied(true));
-        assertThat(logins.verify("ann@example.org", "guess")).isEqualTo(new LoginOutcome.Denied(false));
+        assertThat(node.logins.verify("ann@example.org", "old")).isEqualTo(new LoginOutcome.Denied(false));
+        assertThat(node.logins.verify("ann@example.org", "old")).isEqualTo(new LoginOutcome.Denied(true));
+        assertThat(node.logins.verify("ann@example.org", "guess")).isEqualTo(new LoginOutcome.Denied(false));
 
         done(accounts.edit("ann@example.org").setPassword("old"));
 
-        assertThat(logins.verify("ann@example.org", "old")).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(node.logins.verify("ann@example.org", "old")).isInstanceOf(LoginOutcome.Accepted.class);
     }
 
     @Test
@@ -112,37 +110,37 @@ class ReplicatedMailTest {
 
     @Test
     void verifiesPasswordsAndForgetsTheOldOne() {
-        assertThat(logins.verify("ann@example.ORG", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
-        assertThat(logins.verify("ann@example.org", "wrong")).isInstanceOf(LoginOutcome.Denied.class);
-        assertThat(logins.verify("nobody@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(node.logins.verify("ann@example.ORG", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(node.logins.verify("ann@example.org", "wrong")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(node.logins.verify("nobody@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
 
         done(accounts.edit("ann@example.org").setPassword("other"));
 
-        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
-        assertThat(logins.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(node.logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(node.logins.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
     }
 
     @Test
     void aDisabledAccountDoesNotLogInAndKeepsItsPassword() {
-        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(node.logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
         done(accounts.edit("Ann@example.org").setEnabled(false));
-        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(node.logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
         done(accounts.edit("ann@example.org").setPassword("other"));
-        assertThat(logins.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(node.logins.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Denied.class);
 
         done(accounts.edit("ann@example.org").setEnabled(true));
 
-        assertThat(logins.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(node.logins.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
         assertThat(accounts.list(Listing.Request.FIRST).rows().getFirst().isDisabled())
                 .isFalse();
     }
 
     @Test
     void aCredentialIsCurrentUntilThePasswordChanges() {
-        LoginOutcome.Accepted login = (LoginOutcome.Accepted) logins.verify("ann@example.org", "secret");
+        LoginOutcome.Accepted login = (LoginOutcome.Accepted) node.logins.verify("ann@example.org", "secret");
         PasswordLogins otherNode = new PasswordLogins(
                 node.store, node.writer, RandomSource.secure(), PasswordLogins.Policy.STANDARD, () -> false);
-        assertThat(logins.isCurrent(ann, login.credential())).isTrue();
+        assertThat(node.logins.isCurrent(ann, login.credential())).isTrue();
         assertThat(otherNode.recognize(ann, login.credential())).isEqualTo(login);
         assertThat(otherNode.vouch("ann@example.org")).isEqualTo(login);
 
@@ -152,7 +150,7 @@ class ReplicatedMailTest {
 
         done(accounts.edit("ann@example.org").setEnabled(true));
         done(accounts.edit("ann@example.org").setPassword("secret"));
-        assertThat(logins.isCurrent(ann, login.credential())).isFalse();
+        assertThat(node.logins.isCurrent(ann, login.credential())).isFalse();
         assertThat(otherNode.recognize(ann, login.credential())).isInstanceOf(LoginOutcome.Denied.class);
     }
 
@@ -315,7 +313,7 @@ class ReplicatedMailTest {
         assertThat(recipient("anna@example.org").account()).isEqualTo(ann);
         append(MESSAGE);
         done(accounts.edit("ann@example.org").delete());
-        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(node.logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
         Awaitility.await("nothing of it is left")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> node.store.read(reads -> reads.jobs().isEmpty()
