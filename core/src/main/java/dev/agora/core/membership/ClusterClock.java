@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Poll;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wireformat.clock.ClockAnswer;
@@ -36,8 +37,8 @@ public final class ClusterClock implements WallClock, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterClock.class);
     private static final Duration LOOK_PERIOD = Duration.ofMillis(250);
-    /** Looks that are left out while the time is agreed upon and no clock is off. */
-    private static final int CALM_LOOKS = 3;
+    /** Readings go on by the monotonic clock, so a look a second is enough while the time is agreed upon and no clock is off. */
+    private static final Duration REST = Duration.ofSeconds(1);
 
     private static final Duration READING_AGE = Duration.ofSeconds(10);
 
@@ -56,11 +57,6 @@ public final class ClusterClock implements WallClock, AutoCloseable {
     private final Set<NodeId> asked = new HashSet<>();
 
     private @Nullable Reading own;
-    /** The members at the last look; confined to the lane, as is the next. */
-    private @Nullable MembershipView seen;
-
-    private int leftOut;
-
     /** Published to all threads; null until the clocks of a majority of the voters are known. */
     private volatile @Nullable Reading agreed;
 
@@ -95,7 +91,9 @@ public final class ClusterClock implements WallClock, AutoCloseable {
                         .setUnixMillis(machine.instant().toEpochMilli())
                         .build()
                         .toByteArray()));
-        var _ = lane.every(LOOK_PERIOD, this::lookUnlessCalm);
+        Poll looks = new Poll(lane, LOOK_PERIOD, this::look);
+        var _ = membership.listen(_ -> looks.stir());
+        looks.start();
     }
 
     /** The cluster's time; the machine's until the clocks of a majority of the voters were known once. */
@@ -132,18 +130,8 @@ public final class ClusterClock implements WallClock, AutoCloseable {
         return membership.view().self().id();
     }
 
-    /** Readings go on by the monotonic clock, so that a look a second is enough once there is one of a majority. */
-    private void lookUnlessCalm() {
-        boolean isCalm = agreed != null && faults.isEmpty() && membership.view().equals(seen);
-        if (!isCalm || ++leftOut > CALM_LOOKS) {
-            leftOut = 0;
-            look();
-        }
-    }
-
-    private void look() {
+    private Duration look() {
         MembershipView view = membership.view();
-        seen = view;
         long now = ticker.nanos();
         List<NodeId> known = view.members().stream().map(Member::id).toList();
         List<NodeId> others = view.livePeers().stream().map(Member::id).toList();
@@ -153,6 +141,7 @@ public final class ClusterClock implements WallClock, AutoCloseable {
         }
         compare(others, now);
         others.stream().filter(node -> isDue(node, now)).forEach(this::ask);
+        return agreed != null && faults.isEmpty() ? REST : Duration.ZERO;
     }
 
     /** Whether this machine's clock moved otherwise than the monotonic one: it was set, or the machine slept. Then readings may be wrong. */

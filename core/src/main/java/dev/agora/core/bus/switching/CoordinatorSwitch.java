@@ -8,11 +8,11 @@ import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.membership.CoordinatorReport;
 import dev.agora.core.membership.Membership;
-import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Poll;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.CoordinatorStep;
@@ -40,8 +40,10 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     private static final Duration BEAT = Duration.ofMillis(200);
     /** A node without a current row asks that rarely, and at once when an event tells of a change or events may be lost. */
     private static final int BEATS_BETWEEN_QUESTIONS = 10;
-    /** Beats that are left out while nothing is under way and the members say nothing new. */
-    private static final int CALM_BEATS = 4;
+    /** A change of the row is told by an event. A replica also hears of it from gossip, for its applied index changes. */
+    private static final Duration REPLICA_REST = Duration.ofSeconds(5);
+
+    private static final Duration REST = Duration.ofSeconds(1);
 
     private final Membership membership;
     private final CoordinatorRows rows;
@@ -51,6 +53,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     private final ValueCalls calls;
     private final Ticker ticker;
     private final Lane lane = new Lane("coordinator-switch");
+    private final Poll beating = new Poll(lane, BEAT, this::beat);
     private final Lane work = new Lane("coordinator-opening");
     private final ExecutorService proposing = Executors.newVirtualThreadPerTaskExecutor();
     /** Confined to the lane; null until started. */
@@ -60,9 +63,6 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     private Optional<StoredCoordinator> observed = Optional.empty();
 
     private int beats;
-    private int leftOut;
-    /** The members at the last beat; null while a change is under way or no value is known. */
-    private @Nullable MembershipView calm;
 
     /** The parts of the node that the switch depends on. */
     public record Parts(ClusterBus bus, Membership membership, NodeRpc rpc, CoordinatorRows rows, Ticker ticker) {}
@@ -114,9 +114,9 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         lane.execute(() -> {
             plan = started;
             observed = stored;
-            beat();
         });
-        var _ = lane.every(BEAT, this::beatUnlessCalm);
+        var _ = membership.listen(_ -> beating.stir());
+        beating.start();
     }
 
     /** The singleton as this node, or for a front end its replica, has it now; empty until the first leader stored it. May ask another node. */
@@ -152,7 +152,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     /** Brings a step into the log; blocks. */
     CommitOutcome<Applied> write(CoordinatorStep step) {
         CommitOutcome<Applied> outcome = rows.write(step);
-        lane.execute(this::beat);
+        lane.execute(this::beatNow);
         return outcome;
     }
 
@@ -185,28 +185,24 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         if (asksPeers()) {
             beats = 0;
         }
-        beat();
+        beatNow();
     }
 
-    /** A change of the row is told by an event, or seen a second later. */
-    private void beatUnlessCalm() {
-        if (membership.view().equals(calm) && ++leftOut <= CALM_BEATS) {
-            return;
-        }
-        leftOut = 0;
-        beat();
+    private void beatNow() {
+        beating.stir();
+        var _ = beat();
     }
 
-    private void beat() {
+    /** Returns how long the next beat may wait. */
+    private Duration beat() {
         if (plan == null || rows.isBehind()) {
-            return;
+            return Duration.ZERO;
         }
         if (asksPeers() && beats++ % BEATS_BETWEEN_QUESTIONS == 0) {
             var _ = calls.ask().thenRun(() -> lane.execute(this::observe));
         }
-        MembershipView seen = membership.view();
         observe();
-        calm = known().filter(row -> row.phase() instanceof Phase.Stable).isPresent() ? seen : null;
+        return asksPeers() ? REST : REPLICA_REST;
     }
 
     /** A replica that applies nothing would else hold up each switch. */
@@ -221,6 +217,9 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
                             && fields.differ(before.value(), row.get().value()))
                     .ifPresent(_ -> tell(new SwitchEvent.Replaced()));
             observed = row;
+        }
+        if (row.filter(now -> now.phase() instanceof Phase.Stable).isEmpty()) {
+            beating.stir();
         }
         tell(new SwitchEvent.Observed(row, rows.leads(), reports(), slots.besideTrouble()));
     }
