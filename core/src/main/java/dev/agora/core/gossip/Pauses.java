@@ -42,6 +42,15 @@ final class Pauses {
         pausedNanos = paused;
     }
 
+    /** Expects the next tick after {@code wanted}. Returns that, or zero while pauses are remembered: a pause during a rest is seen only in part. */
+    Duration rest(Duration wanted, long nowNanos) {
+        if (!recent.isEmpty()) {
+            return Duration.ZERO;
+        }
+        dueNanos = OptionalLong.of(nowNanos + wanted.toNanos());
+        return wanted;
+    }
+
     /** Cause and remedy, while the recent pauses add up to a second. */
     Optional<String> trouble() {
         long paused = pausedNanos;

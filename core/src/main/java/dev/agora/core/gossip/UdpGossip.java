@@ -16,10 +16,12 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Poll;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
 import io.netty.channel.socket.DatagramPacket;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +43,7 @@ public final class UdpGossip implements AutoCloseable {
 
     private static final long FAREWELL_SECONDS = 2;
     /** People read them; conviction does not wait for them. */
-    private static final int TICKS_BETWEEN_SILENCES = 5;
+    private static final double TICKS_BETWEEN_SILENCES = 4.5;
 
     private final Ticker ticker;
     private final DatagramSealer sealer;
@@ -55,12 +57,14 @@ public final class UdpGossip implements AutoCloseable {
     private final UdpSocket socket;
     private final SeedResolver seeds;
     private final GossipEngine engine;
+    private final Poll ticks;
+    private final long betweenSilencesNanos;
     private final AtomicInteger waiting = new AtomicInteger();
     private final LongAdder opened = new LongAdder();
     private final LongAdder malformed = new LongAdder();
     private final LongAdder overflowed = new LongAdder();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private int ticked; // Confined to the lane.
+    private long silencesNanos; // Confined to the lane.
     private volatile Map<BootId, Silence> silences = Map.of(); // Published by the lane to silences().
     private volatile boolean established; // Published by the lane to isEstablished().
     private volatile long replayed; // Published by the lane to counters().
@@ -88,6 +92,10 @@ public final class UdpGossip implements AutoCloseable {
                 local.advertise().port() == 0 ? new HostPort(local.advertise().host(), port) : local.advertise());
         GossipConfig config = local.config().withSealOverhead(sealer.overheadBytes());
         this.pauses = new Pauses(config.tick());
+        this.ticks = new Poll(lane, config.tick(), this::tick);
+        this.betweenSilencesNanos =
+                (long) (TICKS_BETWEEN_SILENCES * config.tick().toNanos());
+        this.silencesNanos = now;
         this.links = new OneWayLinks(config.heartbeat());
         this.engine = new GossipEngine(
                 config, new PeerStart(local.node(), local.boot(), 0), advertised, description, random, now);
@@ -108,8 +116,7 @@ public final class UdpGossip implements AutoCloseable {
             GossipListener listener) {
         UdpGossip gossip = new UdpGossip(local, description, sealer, ticker, random, listener);
         gossip.socket.receive(gossip::received);
-        gossip.tell(new GossipEvent.Tick());
-        var _ = gossip.lane.every(local.config().tick(), gossip::tick);
+        gossip.ticks.start();
         return gossip;
     }
 
@@ -128,7 +135,7 @@ public final class UdpGossip implements AutoCloseable {
         return loneliness.words();
     }
 
-    /** How silent each peer is that this node watches, by its boot id; at most half a heartbeat old. */
+    /** How silent each peer is that this node watches, by its boot id; at most a heartbeat old, and half of one while a peer is in doubt. */
     public Map<BootId, Silence> silences() {
         return silences;
     }
@@ -201,13 +208,14 @@ public final class UdpGossip implements AutoCloseable {
         close();
     }
 
-    private void tick() {
+    private Duration tick() {
         long now = ticker.nanos();
         pauses.tick(now);
         foreign.tell(now);
         loneliness.observe(engine.livePeers(), seeds.foundOnlySelf(), now);
         step(new GossipEvent.Tick());
-        if (++ticked % TICKS_BETWEEN_SILENCES == 0) {
+        if (now - silencesNanos >= betweenSilencesNanos) {
+            silencesNanos = now;
             silences = Map.copyOf(engine.silences(now));
             links.unanswered(
                     engine.facts().stream()
@@ -216,11 +224,16 @@ public final class UdpGossip implements AutoCloseable {
                             .collect(Collectors.toSet()),
                     now);
         }
+        return pauses.rest(Duration.ofNanos(engine.tickDueNanos() - now), now);
     }
 
     private void step(GossipEvent event) {
         lane.requireOwner();
+        long plannedNanos = engine.tickDueNanos();
         Effects effects = engine.step(event, ticker.nanos());
+        if (!(event instanceof GossipEvent.Tick) && engine.tickDueNanos() - plannedNanos < 0) {
+            ticks.stir();
+        }
         effects.sends().forEach(this::send);
         for (PeerChange change : effects.changes()) {
             listener.changed(change, engine.facts());
@@ -266,7 +279,7 @@ public final class UdpGossip implements AutoCloseable {
         }
     }
 
-    /** On the socket's thread: opens, bounds, hands over. */
+    /** On the socket's thread: opens, bounds, and hands over unless the lane is idle. */
     private void received(DatagramPacket datagram) {
         InetSocketAddress sender = datagram.sender();
         byte[] sealed = new byte[datagram.content().readableBytes()];
@@ -299,7 +312,7 @@ public final class UdpGossip implements AutoCloseable {
         }
         GossipEvent event = new GossipEvent.Received(
                 AddressBook.numeric(sender), inside.origin(), inside.boot(), inside.counter(), packet.get());
-        lane.execute(() -> {
+        lane.runHereOrExecute(() -> {
             waiting.decrementAndGet();
             step(event);
         });

@@ -35,6 +35,23 @@ class PausesTest {
     }
 
     @Test
+    void takesNoRestForAPause() {
+        for (int rest = 0; rest < 10; rest++) {
+            tick(1, 500);
+            assertThat(pauses.rest(Duration.ofMillis(500), nowNanos)).hasMillis(500);
+        }
+
+        assertThat(pauses.trouble()).isEmpty();
+    }
+
+    @Test
+    void allowsNoRestAfterAPause() {
+        tick(2, 300);
+
+        assertThat(pauses.rest(Duration.ofMillis(500), nowNanos)).isZero();
+    }
+
+    @Test
     void remembersAFreezeForFiveSeconds() {
         tick(2, 60_100);
         tick(50, 100);

@@ -81,7 +81,7 @@ public record GossipConfig(
                 heartbeat, 3, MTU_BYTES - SEAL_ALLOWANCE_BYTES, deadProbeLimit, PHI_SUSPECT, PHI_CONVICT, _ -> false);
     }
 
-    /** How often the driver gives a {@link GossipEvent.Tick}. */
+    /** How often the driver gives a {@link GossipEvent.Tick} while a peer is in doubt. */
     public Duration tick() {
         return heartbeat.dividedBy(10);
     }

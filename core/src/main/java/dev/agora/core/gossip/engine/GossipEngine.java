@@ -41,7 +41,8 @@ public final class GossipEngine {
     private long heartbeats;
     private long nextHeartbeatNanos;
     private long nextSyncNanos;
-    private long lastTickNanos;
+    private long tickDueNanos;
+    private boolean isResting;
     private long replayed;
     private long strangersRefused;
 
@@ -81,7 +82,7 @@ public final class GossipEngine {
         this.advertised = advertised;
         this.nextHeartbeatNanos = nowNanos;
         this.nextSyncNanos = nowNanos + config.syncNanos();
-        this.lastTickNanos = nowNanos;
+        this.tickDueNanos = nowNanos;
         rumours.spread(self.fact(), true, 1);
     }
 
@@ -111,8 +112,14 @@ public final class GossipEngine {
                 case GossipEvent.Remove remove -> table.remove(remove.id(), nowNanos);
             }
             prober.tellUrgent();
+            planTick(event instanceof GossipEvent.Tick, nowNanos);
         }
         return outbox.drain();
+    }
+
+    /** When the driver must give the next {@link GossipEvent.Tick}, by its ticker. Any step may bring that forward; an earlier tick does no harm. */
+    public long tickDueNanos() {
+        return tickDueNanos;
     }
 
     /** All facts, this node's own included, in ascending order of node id. */
@@ -150,11 +157,33 @@ public final class GossipEngine {
         return strangersRefused;
     }
 
-    /** Ticks come regularly: when one is long overdue this node stood still, and others get the time that it did not listen. */
+    /** Leaves out the ticks that would find nothing to do. */
+    private void planTick(boolean hasTicked, long nowNanos) {
+        if (hasTicked) {
+            long restNanos = untilNeededNanos(nowNanos);
+            isResting = restNanos > config.tick().toNanos();
+            tickDueNanos = nowNanos + (isResting ? restNanos : config.tick().toNanos());
+        } else if (isResting) {
+            tickDueNanos = nowNanos + Math.min(tickDueNanos - nowNanos, untilNeededNanos(nowNanos));
+        }
+    }
+
+    /** The time until a tick has something to do, and the slack. At most half a heartbeat, so that a pause of this node shows. */
+    private long untilNeededNanos(long nowNanos) {
+        if (watches.hasDoubts() || table.hasSuspects() || refutation.isTesting() || !reconciliation.isQuiet()) {
+            return config.slackNanos();
+        }
+        long untilRound = Math.min(nextHeartbeatNanos - nowNanos, nextSyncNanos - nowNanos);
+        long untilDue = Math.min(untilRound, prober.untilDueNanos(nowNanos));
+        return Math.min(untilDue + config.slackNanos(), config.heartbeatNanos() / 2);
+    }
+
+    /** When a tick is long overdue this node stood still, and others get the time that it did not listen. */
     private void noticePause(long nowNanos) {
-        long pause = nowNanos - lastTickNanos - config.tick().toNanos();
+        long pause = nowNanos - tickDueNanos;
         if (pause > config.heartbeatNanos() / 2 && health.isKept()) {
-            lastTickNanos = nowNanos;
+            tickDueNanos = nowNanos + config.tick().toNanos();
+            isResting = false;
             health.worse();
             prober.postpone(pause);
             table.postpone(pause);
@@ -163,7 +192,6 @@ public final class GossipEngine {
     }
 
     private void tick(long nowNanos) {
-        lastTickNanos = nowNanos;
         boolean growing = reconciliation.next();
         prober.due(nowNanos);
         refutation.due(nowNanos);

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** What may happen to the engine. */
 public sealed interface GossipEvent {
-    /** Time has passed; given every {@link GossipConfig#tick()}. */
+    /** Time has passed; given at {@link GossipEngine#tickDueNanos()}. */
     record Tick() implements GossipEvent {}
 
     /** A datagram that opened: where it came from, whose seal it bears, and its counter. */

@@ -219,6 +219,10 @@ final class MemberTable {
         }
     }
 
+    boolean hasSuspects() {
+        return !summary().suspected().isEmpty();
+    }
+
     void remove(NodeId id, long nowNanos) {
         Peer peer = peers.get(id);
         if (peer != null && peer.fact().status() != MemberState.LEFT) {

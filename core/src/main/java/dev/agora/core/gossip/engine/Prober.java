@@ -163,6 +163,16 @@ final class Prober {
         }
     }
 
+    /** How long {@link #due} has no ping to look after, at least. */
+    long untilDueNanos(long nowNanos) {
+        long until = Long.MAX_VALUE;
+        for (Outgoing sent : outgoing.values()) {
+            long due = sent instanceof Outgoing.Probe probe ? probe.times().askNanos() : sent.deadlineNanos();
+            until = Math.min(until, due - nowNanos);
+        }
+        return until;
+    }
+
     void postpone(long nanos) {
         outgoing.replaceAll((nonce, sent) -> sent.postponed(nanos));
     }

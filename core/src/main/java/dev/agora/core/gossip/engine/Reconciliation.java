@@ -44,6 +44,11 @@ final class Reconciliation {
         return known - before >= MANY;
     }
 
+    /** Whether the next tick would change nothing: no budget is used, and no peer came or went. */
+    boolean isQuiet() {
+        return !listed && pagesLeft == MAX_PAGES && known == table.live().size();
+    }
+
     void compareWith(HostPort address) {
         outbox.send(address, new GossipMessage.Digest(table.viewHash()), List.of());
     }

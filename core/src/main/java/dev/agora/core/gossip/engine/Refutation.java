@@ -65,7 +65,7 @@ final class Refutation {
     void due(long nowNanos) {
         Charge present = charge;
         boolean isNew = tests.size() < MOST_TESTS;
-        if (present == null || nowNanos - nextTestNanos < 0 || !(isNew || stands(present.incarnation))) {
+        if (present == null || nowNanos - nextTestNanos < 0 || !isTesting()) {
             return;
         }
         nextTestNanos = nowNanos
@@ -79,6 +79,12 @@ final class Refutation {
             tests.getLast().add(nonce);
             outbox.send(present.address, new GossipMessage.Ping(nonce), List.of());
         }
+    }
+
+    /** Whether another test is to come. */
+    boolean isTesting() {
+        Charge present = charge;
+        return present != null && (tests.size() < MOST_TESTS || stands(present.incarnation));
     }
 
     /** Whether a ping belongs to a test, and is not answered yet. */

@@ -105,6 +105,11 @@ final class Watches {
         watch.missedProbe();
     }
 
+    /** Whether a peer has missed a probe, or seems to have crashed. */
+    boolean hasDoubts() {
+        return watches.values().stream().anyMatch(Watch::isDoubted);
+    }
+
     /** Peers whose silence is suspicious. */
     List<PeerStart> suspicious(long nowNanos) {
         List<PeerStart> silent = new ArrayList<>();

@@ -34,6 +34,10 @@ final class SimNetwork {
     /** Whether a paused node's timers go on while its datagrams wait, both ways. It then cannot tell from its clock that it was held up. */
     boolean ticksWhilePaused;
 
+    /** Whether the engines also get the ticks that they do not ask for. */
+    boolean givesAllTicks;
+
+    long ticks;
     int worstHealth = LocalHealth.WORST;
     long packets;
     long bytes;
@@ -262,7 +266,10 @@ final class SimNetwork {
         if (node.dead) {
             return;
         }
-        if (!node.paused || ticksWhilePaused) {
+        // Ticks lie on a grid here. Of those around the due time the nearest one is given.
+        boolean isDue = node.engine.tickDueNanos() - clock.nanos() <= config.slackNanos();
+        if ((isDue || givesAllTicks) && (!node.paused || ticksWhilePaused)) {
+            ticks++;
             give(node, new GossipEvent.Tick());
         }
         clock.after(config.tick().toNanos(), () -> tick(node));
