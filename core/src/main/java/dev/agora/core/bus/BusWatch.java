@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,9 +24,8 @@ import org.slf4j.event.Level;
  */
 final class BusWatch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(BusWatch.class);
-    /** Changes of membership are told at once; a look only keeps what people read. */
-    private static final int LOOKS_PER_HEARTBEAT = 2;
-
+    /** Changes of membership are told at once; a look only keeps what people read. A little less than a half, for ticks are not exact. */
+    private static final double HEARTBEATS_BETWEEN_LOOKS = 0.45;
     /** A coordinator needs a moment to connect. Only trouble that lasts longer is logged; the health tells of it at once. */
     private static final Duration GRACE = Duration.ofMillis(1_500);
 
@@ -39,12 +37,14 @@ final class BusWatch implements AutoCloseable {
     private final MemberFacts facts;
     private final PeerWatch peers;
     private final Membership.Registration registration;
-    /** On the bus lane: takes a view of all peers here. */
-    private final SoleTask views;
     /** On the bus lane: takes this node's place here. */
     private final SoleTask places;
-    /** What was told and the bus lane has not taken yet. */
-    private final AtomicInteger untaken = new AtomicInteger();
+
+    /** When the last look began; confined to the bus lane, as is the next. */
+    private long lookedNanos;
+
+    private long beatNanos;
+
     /** What the engine was told last; confined to this lane, as is the next. */
     private List<MemberFact> told = List.of();
     /** Words on the coordinator that were logged last. */
@@ -63,11 +63,10 @@ final class BusWatch implements AutoCloseable {
         this.position = position;
         this.facts = new MemberFacts(parts.settings().node());
         this.peers = new PeerWatch(parts);
-        this.views = new SoleTask(parts.lane(), this::takeViews);
         this.places = new SoleTask(parts.lane(), this::takePlace);
         this.registration = parts.membership().listen(event -> lane.execute(() -> moved(event)));
-        var _ = lane.every(parts.settings().heartbeat().dividedBy(LOOKS_PER_HEARTBEAT), this::look);
-        var _ = lane.every(parts.settings().heartbeat(), this::beat);
+        this.lookedNanos = parts.nanos();
+        this.beatNanos = lookedNanos;
     }
 
     /** How each other node was heard at the last look. */
@@ -95,33 +94,37 @@ final class BusWatch implements AutoCloseable {
         tellFacts();
     }
 
-    private void look() {
-        tellFacts();
-        views.plan();
-    }
-
-    private void takeViews() {
-        List<PeerView> seen = receiver.views();
-        lane.execute(() -> peers.look(seen, backends.health()));
-    }
-
-    /** Once a heartbeat the engine is told anew, whatever it made of the last time; not while the bus lane is held up. */
-    private void beat() {
-        if (untaken.get() == 0) {
-            told = List.of();
+    /**
+     * Called on the bus lane after each tick. Looks at the peers twice a heartbeat at most, and describes this node once. While the engine {@code isBusy}, it is
+     * then told the members anew, whatever it made of them the last time.
+     */
+    void ticked(boolean isBusy) {
+        long now = parts.nanos();
+        double betweenLooks =
+                HEARTBEATS_BETWEEN_LOOKS * parts.settings().heartbeat().toNanos();
+        if (now - lookedNanos < betweenLooks) {
+            return;
         }
-        describe();
+        boolean isBeat = now - beatNanos >= 2 * betweenLooks;
+        lookedNanos = now;
+        beatNanos = isBeat ? now : beatNanos;
+        List<PeerView> seen = receiver.views();
+        long last = position.getAsLong();
+        lane.execute(() -> {
+            if (isBeat) {
+                told = isBusy ? List.of() : told;
+                describe(last);
+            }
+            tellFacts();
+            peers.look(seen, backends.health());
+        });
     }
 
     private void tellFacts() {
         List<MemberFact> present = facts.of(parts.membership().view());
         if (!present.equals(told)) {
             told = present;
-            untaken.incrementAndGet();
-            parts.lane().execute(() -> {
-                untaken.decrementAndGet();
-                receiver.step(new ReceiveEvent.Members(present));
-            });
+            parts.lane().execute(() -> receiver.step(new ReceiveEvent.Members(present)));
         }
     }
 

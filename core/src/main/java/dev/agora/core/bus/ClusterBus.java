@@ -8,6 +8,7 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Poll;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
 import dev.agora.spi.Coordinator;
@@ -59,7 +60,8 @@ public final class ClusterBus implements AutoCloseable {
             NodeRpc rpc,
             Sources sources,
             EpochStore epochs) {
-        this.parts = new BusParts(settings, lane, sealer, membership, sources, new BusCounters());
+        Poll ticks = new Poll(lane, settings.heartbeat().dividedBy(TICKS_PER_HEARTBEAT), this::tick);
+        this.parts = new BusParts(settings, lane, ticks, sealer, membership, sources, new BusCounters());
         this.epoch = new Epoch(lane, epochs);
         Inbox inbox =
                 new Inbox(lane, MAX_INBOX_FRAMES, MAX_INBOX_BYTES, this::received, this::dropped, parts.counters());
@@ -68,9 +70,13 @@ public final class ClusterBus implements AutoCloseable {
         this.calls = new NodeCalls(parts, rpc, publisher, epoch, this::isUp, listeners);
         this.receiver = calls.receiver();
         this.watch = new BusWatch(parts, backends, receiver, publisher::last);
-        var _ = lane.every(
-                settings.heartbeat().dividedBy(TICKS_PER_HEARTBEAT),
-                () -> receiver.step(new ReceiveEvent.Tick(publisher.last())));
+        ticks.start();
+    }
+
+    private Duration tick() {
+        Duration rest = receiver.tick(publisher.last());
+        watch.ticked(rest.isZero());
+        return rest;
     }
 
     /**
@@ -207,6 +213,7 @@ public final class ClusterBus implements AutoCloseable {
     }
 
     private void publishFailed() {
+        parts.ticks().stir(); // A number may have been left out.
         calls.planTell();
     }
 

@@ -185,6 +185,7 @@ final class Publisher {
 
     private void send(EventBatch batch) {
         calm.sent(batch.events().size());
+        parts.ticks().stir();
         byte[] frame = parts.sealer().seal(EventCodec.encode(batch));
         journal.add(batch.sequence(), frame);
         parts.counters().count(BusCounter.FRAMES_PUBLISHED);

@@ -87,7 +87,14 @@ final class Receiver {
     /** Gives an event to the engine and does what follows. */
     void step(ReceiveEvent event) {
         parts.lane().requireOwner();
+        parts.ticks().stir();
         engine.step(event, parts.nanos()).forEach(this::performGuarded);
+    }
+
+    /** Lets time pass for a node that has published up to {@code position}. Returns how long the next tick may wait. */
+    Duration tick(long position) {
+        engine.step(new ReceiveEvent.Tick(position), parts.nanos()).forEach(this::performGuarded);
+        return Duration.ofNanos(engine.restNanos());
     }
 
     List<byte[]> ring(NodeId origin, BootId boot, long from, long to, long maxBytes) {

@@ -88,6 +88,16 @@ final class Hellos {
         sendUnless(nowNanos, heartbeatNanos / 8);
     }
 
+    /** Whether an extra hello waits for the next tick. */
+    boolean isWanted() {
+        return isWanted;
+    }
+
+    /** Whether only the rare hellos are to come: the peer answers, and has no news to hear. */
+    boolean isQuiet() {
+        return published == told && !isWanted && trouble.isEmpty();
+    }
+
     private void sendUnless(long nowNanos, long pauseNanos) {
         boolean isLost = pending != 0 && nowNanos - sentNanos > 2 * heartbeatNanos;
         if (sent && !isLost && (pending != 0 || nowNanos - sentNanos < pauseNanos)) {

@@ -238,6 +238,15 @@ final class OriginRow {
         mend(nowNanos);
     }
 
+    /** Whether, after a tick, nothing but a rare hello waits for time to pass. */
+    boolean isQuiet() {
+        if (!isLive()) {
+            return heardWhileGone.isEmpty() && !hellos.isWanted();
+        }
+        boolean isFollowed = doubtSinceNanos.isEmpty() && starts.epoch() != 0;
+        return isFollowed && hellos.isQuiet() && tracker.gap().isEmpty() && claim.last() <= tracker.highest();
+    }
+
     private void tickWhileGone(long nowNanos) {
         if (heardWhileGone.isEmpty()) {
             hellos.tickSlowly(nowNanos);

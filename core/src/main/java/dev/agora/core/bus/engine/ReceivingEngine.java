@@ -35,6 +35,7 @@ public final class ReceivingEngine {
     private final ReceivingParts parts;
     private final Map<NodeId, OriginRow> rows = new TreeMap<>();
     private long lastTickNanos;
+    private long restNanos;
 
     /** An engine that knows nobody yet. */
     public ReceivingEngine(long heartbeatNanos, BusBounds bounds, RandomSource random) {
@@ -48,6 +49,7 @@ public final class ReceivingEngine {
 
     /** Advances by one event; returns what the driver shall do, in this order. */
     public List<ReceiveEffect> step(ReceiveEvent event, long nowNanos) {
+        restNanos = Math.min(restNanos, nowNanos - lastTickNanos); // Each step ends a rest.
         switch (event) {
             case ReceiveEvent.Came came -> came(came.frame(), nowNanos);
             case ReceiveEvent.Told told -> rowsOf(told.node()).forEach(row -> row.called(told, nowNanos));
@@ -64,6 +66,11 @@ public final class ReceivingEngine {
             case ReceiveEvent.Tick tick -> tick(tick.position(), nowNanos);
         }
         return effects.drain();
+    }
+
+    /** How long after the last tick the next one is needed: a heartbeat when nothing was under way, until the next step or until this node publishes. */
+    public long restNanos() {
+        return restNanos;
     }
 
     /** The frames kept for peers; read only. */
@@ -136,12 +143,15 @@ public final class ReceivingEngine {
     private void tick(long position, long nowNanos) {
         long pauseNanos = lastTickNanos == 0 ? 0 : nowNanos - lastTickNanos;
         lastTickNanos = nowNanos;
-        if (pauseNanos > heartbeatNanos / 2) { // This node stood still: its repairs get the time that it did not run.
+        if (pauseNanos - restNanos > heartbeatNanos / 2) {
+            // This node stood still: its repairs get the time that it did not run.
             rows.values().forEach(row -> row.postpone(pauseNanos, nowNanos));
         }
         rows.values().forEach(row -> row.tick(position, rows.size(), nowNanos));
         resyncs.tick(nowNanos);
         effects.count(BusCounter.UNPROVEN, unproven.expire(nowNanos - UNPROVEN_HEARTBEATS * heartbeatNanos));
+        boolean isQuiet = resyncs.isQuiet() && rows.values().stream().allMatch(OriginRow::isQuiet);
+        restNanos = isQuiet ? heartbeatNanos : 0;
     }
 
     private List<NodeId> candidates(NodeId origin) {

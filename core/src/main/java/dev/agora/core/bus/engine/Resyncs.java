@@ -31,6 +31,11 @@ final class Resyncs {
         effects.add(new ReceiveEffect.Resync(origin, reason));
     }
 
+    /** Whether no Reread is to come. */
+    boolean isQuiet() {
+        return origins.isEmpty();
+    }
+
     void tick(long nowNanos) {
         if (!origins.isEmpty() && nowNanos - dueNanos >= 0) {
             effects.add(new ReceiveEffect.Reread(Collections.unmodifiableSortedSet(new TreeSet<>(origins))));

@@ -358,6 +358,18 @@ class ReceivingEngineTest {
     }
 
     @Test
+    void restsOnlyWhileNothingWaitsForTimeToPass() {
+        follow();
+        tick();
+        assertThat(engine.restNanos()).isEqualTo(HEARTBEAT);
+
+        step(new ReceiveEvent.Told(ONE, BOOT, 1, false));
+        assertThat(engine.restNanos()).isZero();
+        tick();
+        assertThat(engine.restNanos()).isZero();
+    }
+
+    @Test
     void deliversNoRecordedFrameOfAForgottenNode() {
         follow();
         give(frame(BOOT, 1));

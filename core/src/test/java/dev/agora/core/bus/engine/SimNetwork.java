@@ -154,7 +154,7 @@ final class SimNetwork {
 
     private void tick(SimProcess process) {
         if (!process.dead) {
-            process.step(new ReceiveEvent.Tick(process.outgoing.last()));
+            process.tickUnlessResting();
             after(HEARTBEAT / 8, () -> tick(process));
         }
     }

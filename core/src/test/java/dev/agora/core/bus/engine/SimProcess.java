@@ -31,6 +31,8 @@ final class SimProcess {
     private final SimNetwork network;
     private final Map<NodeId, Row> rows = new HashMap<>();
     private final Map<NodeId, Long> unread = new HashMap<>();
+    private long tickedPosition;
+    private long tickedNanos;
 
     SimProcess(SimNetwork network, NodeId id, BootId boot, long epoch) {
         this.network = network;
@@ -57,6 +59,15 @@ final class SimProcess {
                         network.nowNanos - since <= SimNetwork.HEARTBEAT * 3 / 2, "RereadFollows: a Resync in time"));
         if (event instanceof ReceiveEvent.Tick) {
             engine.views().forEach(this::checkGap);
+        }
+    }
+
+    /** Leaves out the ticks that the engine does not ask for, as its driver does. */
+    void tickUnlessResting() {
+        if (outgoing.last() != tickedPosition || network.nowNanos - tickedNanos >= engine.restNanos()) {
+            tickedPosition = outgoing.last();
+            tickedNanos = network.nowNanos;
+            step(new ReceiveEvent.Tick(tickedPosition));
         }
     }
 
