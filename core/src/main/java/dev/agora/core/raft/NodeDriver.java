@@ -203,11 +203,14 @@ final class NodeDriver implements Joining.Hears {
                 && ratis.status().leader().isPresent()
                 && damaged.damage().isEmpty()
                 && ratis.divergence().isEmpty();
-        if (isSettled && beats++ % SETTLED_BEATS != 0) {
+        if (!isSettled) {
+            standings.ask(view, this::heard);
+        } else if (beats++ % SETTLED_BEATS == 0) {
+            standings.refresh(view, this::heard);
+        } else {
             keep(view).ifPresent(this::waits);
             return;
         }
-        standings.ask(view, this::heard);
         decide(view, true);
     }
 

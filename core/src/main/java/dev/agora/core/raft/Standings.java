@@ -21,6 +21,7 @@ import dev.agora.core.wireformat.raft.PeerMarkRecord;
 import dev.agora.core.wireformat.raft.StandingAnswer;
 import dev.agora.core.wireformat.raft.StandingRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +41,8 @@ final class Standings {
 
     private static final Logger log = LoggerFactory.getLogger(Standings.class);
     private static final int FRESH_HEARTBEATS = 4;
+    /** For so long an answer may stand for the next ones, see {@link #refresh}. */
+    private static final int REPEATED_HEARTBEATS = 20;
 
     private final Replica replica;
     private final Fallback fallback;
@@ -57,7 +60,23 @@ final class Standings {
 
     private long highestEpoch;
 
-    private record Answer(Heard heard, Optional<Standing> successor, long askedNanos, long atNanos) {}
+    private record Answer(
+            Heard heard, Optional<Standing> successor, MembershipView view, long askedNanos, long atNanos) {
+        Answer repeated(long nowNanos) {
+            return new Answer(heard, successor, view, askedNanos, nowNanos);
+        }
+
+        /** Whether the other replica was sound, had a leader, and held the same log as {@code own}. */
+        boolean agreesWith(Standing own) {
+            Standing other = heard.standing();
+            return other.stage().isLed()
+                    && !heard.isForked()
+                    && !heard.isDamaged()
+                    && other.cluster().equals(own.cluster())
+                    && other.epoch() == own.epoch()
+                    && other.last().equals(own.last());
+        }
+    }
 
     Standings(
             Replica replica,
@@ -134,6 +153,27 @@ final class Standings {
 
     /** Asks each live node with a replica, of whatever cluster; calls {@code then} on the lane after each answer. */
     void ask(MembershipView view, Runnable then) {
+        ask(view.withOtherClusters().otherReplicas(), view, then);
+    }
+
+    /** The same for a replica that is sound and has a leader. A node that agreed with it is not asked again while gossip tells of no change: its answer is repeated. */
+    void refresh(MembershipView view, Runnable then) {
+        long now = ticker.nanos();
+        long oldest = now - heartbeat.multipliedBy(REPEATED_HEARTBEATS).toNanos();
+        Standing own = own();
+        List<NodeId> due = new ArrayList<>();
+        for (NodeId node : view.withOtherClusters().otherReplicas()) {
+            Answer last = answers.get(node);
+            if (last != null && last.view.equals(view) && last.askedNanos - oldest > 0 && last.agreesWith(own)) {
+                answers.put(node, last.repeated(now));
+            } else {
+                due.add(node);
+            }
+        }
+        ask(due, view, then);
+    }
+
+    private void ask(List<NodeId> nodes, MembershipView view, Runnable then) {
         History history = applier.history();
         byte[] request = StandingRequest.newBuilder()
                 .setData(Records.write(directory.identity().data()))
@@ -141,13 +181,13 @@ final class Standings {
                 .build()
                 .toByteArray();
         long now = ticker.nanos();
-        for (NodeId node : view.withOtherClusters().otherReplicas()) {
+        for (NodeId node : nodes) {
             if (asked.add(node)) {
                 rpc.call(node, METHOD, request, timeout)
                         .whenComplete((bytes, failure) -> lane.execute(() -> {
                             asked.remove(node);
                             if (failure == null) {
-                                note(node, bytes, now);
+                                note(node, bytes, view, now);
                                 then.run();
                             } else {
                                 log.debug("node {} did not say how its replica is: {}", node, failure.getMessage());
@@ -157,7 +197,7 @@ final class Standings {
         }
     }
 
-    private void note(NodeId node, byte[] bytes, long askedNanos) {
+    private void note(NodeId node, byte[] bytes, MembershipView view, long askedNanos) {
         try {
             StandingAnswer answer = StandingAnswer.parseFrom(bytes);
             highestEpoch = Math.max(highestEpoch, answer.getStanding().getEpoch());
@@ -172,6 +212,7 @@ final class Standings {
                             answer.hasSuccessor()
                                     ? Optional.of(StandingRecords.read(answer.getSuccessor()))
                                     : Optional.empty(),
+                            view,
                             askedNanos,
                             ticker.nanos()));
             if (answer.hasSeen() && !replica.isRunning() && directory.identity().replicating()) {

@@ -10,6 +10,8 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.membership.SampleMembers;
+import dev.agora.core.model.BootId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
@@ -18,6 +20,7 @@ import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.LogMark;
+import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.raft.log.EpochOpening;
 import dev.agora.core.raft.log.LogApplier;
@@ -31,6 +34,7 @@ import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.raft.reads.ProvenLog;
 import dev.agora.core.raft.reads.ReadIndex;
 import dev.agora.core.raft.reads.ServingReplica;
+import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.raft.replication.IncomingSnapshots;
 import dev.agora.core.raft.replication.NextEntry;
 import dev.agora.core.rpc.NodeRpc;
@@ -40,6 +44,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.wireformat.raft.StandingAnswer;
 import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -56,8 +61,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -69,10 +77,12 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The start of a replica that fails, or meets the stop of its node. */
+/** The start of a replica that fails, or meets the stop of its node; and whom a settled replica asks. */
 class NodeDriverTest {
     private static final RandomSource RANDOM = RandomSource.secure();
     private static final HostPort NOWHERE = new HostPort("127.0.0.1", 1);
+    private static final BootId BOOT = new BootId(1, 1);
+    private static final int ROUNDS = 10;
 
     @TempDir
     private Path home = Path.of("");
@@ -80,6 +90,9 @@ class NodeDriverTest {
     /** What the Raft server makes of the request to start a group. */
     private Function<GroupManagementRequest, CompletableFuture<RaftClientReply>> opening =
             _ -> CompletableFuture.failedFuture(new IOException("closed"));
+
+    private NodeRpc calls = new NoCalls();
+    private Ticker ticker = Ticker.system();
 
     /** Carries out one beat of a member of a cluster. */
     private List<String> beat(Consumer<NodeDriver> before) throws IOException {
@@ -132,7 +145,7 @@ class NodeDriverTest {
                 raft,
                 directory,
                 new Alone(directory.identity()),
-                new NoCalls(),
+                calls,
                 new NodeDriver.Parts(
                         lane,
                         applier,
@@ -147,7 +160,7 @@ class NodeDriverTest {
                                 new NextEntry(Ticker.system())),
                         new ServingReplica(new NoCalls(), lane, Ticker.system(), Duration.ofSeconds(1)),
                         readiness,
-                        new Sources(WallClock.system(), Ticker.system(), RANDOM)));
+                        new Sources(WallClock.system(), ticker, RANDOM)));
     }
 
     @Test
@@ -232,6 +245,57 @@ class NodeDriverTest {
         }
     }
 
+    @Test
+    void asksAReplicaThatAgreesOnlyRarely() throws IOException {
+        assertThat(questions(own -> other(own, Standing.Stage.LEADS, own.last()), () -> BOOT))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void asksEachRoundWhileAnythingDiffers() throws IOException {
+        assertThat(questions(own -> other(own, Standing.Stage.LEADERLESS, own.last()), () -> BOOT))
+                .isEqualTo(ROUNDS);
+        assertThat(questions(own -> other(own, Standing.Stage.LEADS, new Standing.Last(9, 9)), () -> BOOT))
+                .isEqualTo(ROUNDS);
+        assertThat(questions(own -> other(own, Standing.Stage.LEADS, own.last()), RANDOM::bootId))
+                .isEqualTo(ROUNDS);
+    }
+
+    private static Standing other(Standing own, Standing.Stage stage, Standing.Last last) {
+        Founder founder = new Founder(new NodeId(2), own.founder().data());
+        return new Standing(founder, true, own.cluster(), own.epoch(), stage, last, List.of(founder), own.contents());
+    }
+
+    /** How often node 2 is asked in rounds that are three heartbeats apart. Its answer must be at hand before each next round. */
+    private int questions(UnaryOperator<Standing> answer, Supplier<BootId> itsBoot) throws IOException {
+        AtomicLong nanos = new AtomicLong();
+        AtomicInteger asked = new AtomicInteger();
+        StandingAnswer.Builder said = StandingAnswer.newBuilder();
+        ticker = nanos::get;
+        calls = new NoCalls() {
+            @Override
+            public CompletionStage<byte[]> call(NodeId node, String method, byte[] request, Duration timeout) {
+                asked.incrementAndGet();
+                return CompletableFuture.completedFuture(said.build().toByteArray());
+            }
+        };
+        try (DataDirectory directory = DataDirectory.open(home.resolve("n1"), Optional.empty(), new NodeId(1), RANDOM);
+                Lane lane = new Lane("raft-1")) {
+            LaneAnswers onLane = new LaneAnswers(lane);
+            Standings standings = onLane.of(driver(directory, lane)::standings);
+            said.setStanding(StandingRecords.write(answer.apply(standings.own())));
+            Member self = SampleMembers.voter(new NodeId(1), BOOT);
+            for (int round = 0; round < ROUNDS; round++) {
+                Member peer = SampleMembers.voter(new NodeId(2), itsBoot.get());
+                lane.execute(() -> standings.refresh(new MembershipView(self, List.of(self, peer)), () -> {}));
+                var _ = onLane.of(standings::recent); // The answer is taken behind this.
+                var _ = onLane.of(() -> nanos.addAndGet(Duration.ofMillis(300).toNanos()));
+                assertThat(onLane.of(standings::recent)).hasSize(1);
+            }
+        }
+        return asked.get();
+    }
+
     private static void writeSegment(Path file, int... indexes) throws IOException {
         try (var out = new SegmentedRaftLogOutputStream(file.toFile(), false, 4096, 4096, ByteBuffer.allocate(4096))) {
             for (int index : indexes) {
@@ -260,7 +324,7 @@ class NodeDriverTest {
     }
 
     /** Nobody can be called. */
-    private static final class NoCalls implements NodeRpc {
+    private static class NoCalls implements NodeRpc {
         @Override
         public void serve(String method, Handler handler) {}
 
