@@ -1,5 +1,6 @@
 package dev.agora.core.disk;
 
+import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
@@ -18,7 +19,7 @@ public record Reserve(long minFreeBytes, long ballastBytes) {
     private static final long MOST_BY_DEFAULT = 512 * MIB;
     private static final long MOST_BALLAST = 64 * MIB;
     private static final long FASTEST_DISK = 2048 * MIB;
-    private static final int MOST_SPARE_LOOKS = 7;
+    private static final long LONGEST_REST_MILLIS = 2_000;
 
     /** The reserve of a disk. An empty {@code minFree} means 512 MiB or 3 % of the disk, whichever is less, and no less than 16 MiB. */
     public static Reserve of(OptionalLong minFree, long diskBytes) {
@@ -37,14 +38,10 @@ public record Reserve(long minFreeBytes, long ballastBytes) {
         return freeBytes < ballastBytes;
     }
 
-    /**
-     * How many looks may be left out because not even a disk that writes 2 GiB a second comes near the reserve meanwhile; at most 7.
-     *
-     * @param looksPerSecond how often one looks
-     */
-    public int spareLooks(long freeBytes, int looksPerSecond) {
+    /** How long nobody needs to look, because not even a disk that writes 2 GiB a second comes near the reserve meanwhile; at most two seconds. */
+    public Duration rest(long freeBytes) {
         long untilShort = freeBytes - 2 * minFreeBytes;
-        return Math.clamp(untilShort / (FASTEST_DISK / looksPerSecond), 0, MOST_SPARE_LOOKS);
+        return Duration.ofMillis(Math.clamp(untilShort / (FASTEST_DISK / 1_000), 0, LONGEST_REST_MILLIS));
     }
 
     /** Whether there is room to make the ballast, far enough from where it would be given up again. */

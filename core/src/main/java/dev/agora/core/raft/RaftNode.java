@@ -15,6 +15,7 @@ import dev.agora.core.raft.log.ApplyingThread;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.raft.log.RatisThreads;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.peer.PeerTls;
@@ -31,6 +32,7 @@ import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.FatalFailures;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Poll;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wireformat.raft.JoinRequest;
 import dev.agora.core.wireformat.raft.RemoveRequest;
@@ -58,6 +60,9 @@ import org.slf4j.LoggerFactory;
 public final class RaftNode implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RaftNode.class);
     private static final Duration GREETINGS = Duration.ofSeconds(5);
+    /** A connection that works stays open by itself; gossip tells of most that break. */
+    private static final Duration GREETINGS_AT_REST = Duration.ofSeconds(30);
+
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(8);
     private static final Duration APPLY_LIMIT = Duration.ofSeconds(1);
     private static final Duration CONNECTIONS_LIMIT = Duration.ofMillis(500);
@@ -85,6 +90,7 @@ public final class RaftNode implements AutoCloseable {
     private final LogCompaction compaction;
     private final ProgressWatch progress;
     private final DeadlockWatch deadlocks;
+    private final Poll greetings;
     private volatile Membership.Registration heardAgain = () -> {}; // Ended by whoever closes the node.
 
     private RaftNode(RaftConfig settings, RaftSurroundings around, RaftParts parts) {
@@ -137,6 +143,10 @@ public final class RaftNode implements AutoCloseable {
                 () -> Optional.ofNullable(ratis.division()),
                 () -> DiskProbe.trouble(directory.path()).isEmpty(),
                 FatalFailures::end);
+        this.greetings = new Poll(lane, GREETINGS, () -> {
+            group.greetVoters();
+            return GREETINGS_AT_REST;
+        });
     }
 
     /**
@@ -157,6 +167,7 @@ public final class RaftNode implements AutoCloseable {
         recovery.serve();
         reads.serve();
         readiness.listen(now -> {
+            greetings.stir();
             if (now.isJoined()) {
                 directory.loss().mended();
             }
@@ -178,6 +189,7 @@ public final class RaftNode implements AutoCloseable {
                             + ": if the port is in use set cluster.rpc-port to another one",
                     failure);
         }
+        RatisThreads.endPauseMonitor(ratis.server());
         heardAgain = reconnection.follow(membership);
         Succession succession = new Succession(
                 directory.identity().node(),
@@ -192,7 +204,8 @@ public final class RaftNode implements AutoCloseable {
             LogStatus now = status();
             churn.look(now.leader().isPresent(), now.term());
         });
-        var _ = lane.every(GREETINGS, group::greetVoters);
+        var _ = membership.listen(_ -> greetings.stir());
+        greetings.start();
         Duration silence = settings.electionTimeout().multipliedBy(3).dividedBy(2);
         var _ = lane.every(settings.electionTimeout(), () -> group.resignWithoutMajority(silence));
     }
@@ -244,6 +257,11 @@ public final class RaftNode implements AutoCloseable {
         return proven;
     }
 
+    /** {@link RatisLog#onEntry}. */
+    public void onEntry(Runnable listener) {
+        ratis.onEntry(listener);
+    }
+
     /** Whether this node takes mail, and why not; others may report causes of their own. */
     public ReadinessBoard readiness() {
         return readiness;
@@ -262,6 +280,7 @@ public final class RaftNode implements AutoCloseable {
         tls.renew(changed);
         rpc.renew(changed);
         reconnection.renewAll();
+        greetings.stir();
     }
 
     /** Tells gossip of each node to which a connection ended, and then of each whose process has died, as its machine says. They must not block. */

@@ -35,10 +35,10 @@ class ReserveTest {
 
     @Test
     void sparesLooksOnlyFarFromTheReserve() {
-        assertThat(RESERVE.spareLooks(100 * GIB, 4)).isEqualTo(7);
-        assertThat(RESERVE.spareLooks(3 * GIB, 4)).isEqualTo(4);
-        assertThat(RESERVE.spareLooks(GIB, 4)).isZero();
-        assertThat(RESERVE.spareLooks(0, 4)).isZero();
+        assertThat(RESERVE.rest(100 * GIB)).hasSeconds(2);
+        assertThat(RESERVE.rest(3 * GIB)).hasSeconds(1);
+        assertThat(RESERVE.rest(GIB)).isZero();
+        assertThat(RESERVE.rest(0)).isZero();
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -189,6 +190,20 @@ class RaftNodeIT {
                     .untilAsserted(() -> assertThat(cluster.running().values())
                             .allSatisfy(
                                     one -> assertThat(one.applier().entries()).containsExactly("one", "two")));
+        }
+    }
+
+    @Test
+    void leavesRatisNoThreadThatLooksForPauses() throws IOException {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            cluster.start(1, "n1", List.of());
+            cluster.commit("one");
+
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .filteredOn(thread -> !before.contains(thread))
+                    .extracting(Thread::getName)
+                    .noneMatch(name -> name.startsWith("JvmPauseMonitor"));
         }
     }
 

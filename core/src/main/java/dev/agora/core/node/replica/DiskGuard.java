@@ -4,13 +4,13 @@ import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.disk.Reserve;
 import dev.agora.core.membership.Membership;
-import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.readiness.Hindrance.Kind;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Poll;
 import dev.agora.core.runtime.SoleThread;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.rocks.RocksStore;
@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskGuard implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DiskGuard.class);
-    private static final int LOOKS_PER_SECOND = 4;
+    private static final Duration PERIOD = Duration.ofMillis(250);
     private static final String REMEDY =
             ". Make room on the short disk or enlarge it; mail is then taken again by itself";
 
@@ -42,10 +41,6 @@ public final class DiskGuard implements AutoCloseable {
     private final Ticker ticker;
     private final Lane lane = new Lane("disk");
     private final SoleThread worker = new SoleThread("disk-hand-over");
-    /** The members at the last look; null before the first. */
-    private @Nullable MembershipView seen;
-
-    private int spareLooks;
     private boolean isShort;
     private boolean isUnreadable;
     private long handedOverAt;
@@ -66,8 +61,11 @@ public final class DiskGuard implements AutoCloseable {
     /** Begins to watch, with {@code data.min-free}. */
     public static DiskGuard start(Parts parts, OptionalLong minFree, Ticker ticker) {
         DiskGuard guard = new DiskGuard(parts, minFree, ticker);
-        guard.lane.execute(guard::look);
-        var _ = guard.lane.every(Duration.ofSeconds(1).dividedBy(LOOKS_PER_SECOND), guard::lookWhenNeeded);
+        Poll looks = new Poll(guard.lane, PERIOD, guard::look);
+        // A store that waits for space and what other nodes say are seen at once, whatever the disk says of itself.
+        parts.raft.onEntry(looks::stir);
+        var _ = parts.membership.listen(_ -> looks.stir());
+        looks.start();
         return guard;
     }
 
@@ -81,19 +79,7 @@ public final class DiskGuard implements AutoCloseable {
         return parts.disk.gauge();
     }
 
-    /** A store that waits for space and what other nodes say is seen at once, whatever the disk says of itself. */
-    private void lookWhenNeeded() {
-        if (spareLooks > 0
-                && !parts.store.isWaitingForSpace()
-                && parts.membership.view().equals(seen)) {
-            spareLooks--;
-            return;
-        }
-        look();
-    }
-
-    private void look() {
-        seen = parts.membership.view();
+    private Duration look() {
         DiskSpace space;
         try {
             space = parts.disk.gauge().read();
@@ -103,7 +89,7 @@ public final class DiskGuard implements AutoCloseable {
                 isUnreadable = true;
                 log.warn("the free space of the disk cannot be read: {}", failed.toString());
             }
-            return;
+            return Duration.ZERO;
         }
         Reserve reserve = Reserve.of(minFree, space.totalBytes());
         boolean isHeld = parts.disk.ballast().isHeld();
@@ -120,7 +106,7 @@ public final class DiskGuard implements AutoCloseable {
             makeBallast(reserve.ballastBytes());
         }
         judge(space, reserve);
-        spareLooks = isShort || refusal.isPresent() ? 0 : reserve.spareLooks(space.freeBytes(), LOOKS_PER_SECOND);
+        return isShort || refusal.isPresent() ? Duration.ZERO : reserve.rest(space.freeBytes());
     }
 
     private boolean isBallastDue() {

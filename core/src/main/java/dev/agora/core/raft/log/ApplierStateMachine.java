@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -46,6 +47,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private final LogApplier applier;
     private final LogMark mark;
     private final Consumer<Throwable> onLogFailed;
+    private final Runnable onEntry;
     private final CheckpointStorage storage = new CheckpointStorage();
     private volatile RaftServer.@Nullable Division division; // Set when Ratis begins to open the group.
     private volatile @Nullable LogDirectory logDirectory; // Likewise.
@@ -58,7 +60,8 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private final AtomicBoolean logFailed = new AtomicBoolean();
     private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
 
-    ApplierStateMachine(LogApplier applier, LogMark mark, Consumer<Throwable> onLogFailed) {
+    ApplierStateMachine(LogApplier applier, LogMark mark, Consumer<Throwable> onLogFailed, Runnable onEntry) {
+        this.onEntry = onEntry;
         this.onLogFailed = onLogFailed;
         this.applier = applier;
         this.mark = mark;
@@ -156,6 +159,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
         if (!hadLeader) {
             RaftServer.Division own = Objects.requireNonNull(division);
             LogCache.allowEviction(own.getRaftLog());
+            ApplyingThread.keepSignals(own);
             if (replayedIndex < appliedIndex && holdsApplied(own.getRaftLog())) {
                 replayedIndex = appliedIndex;
                 ApplyingThread.beginBehind(own, appliedIndex);
@@ -182,7 +186,15 @@ public final class ApplierStateMachine extends BaseStateMachine {
         if (request.getMessage() instanceof Submission submission) {
             submission.begin();
         }
+        onEntry.run();
         return super.startTransaction(request);
+    }
+
+    /** Called before a follower appends an entry. */
+    @Override
+    public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+        onEntry.run();
+        return super.startTransaction(entry, role);
     }
 
     @Override

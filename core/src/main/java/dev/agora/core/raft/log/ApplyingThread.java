@@ -1,17 +1,34 @@
 package dev.agora.core.raft.log;
 
 import static dev.agora.core.raft.log.RatisInternals.call;
-import static dev.agora.core.raft.log.RatisInternals.open;
+import static dev.agora.core.raft.log.RatisInternals.field;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIndex;
+import org.apache.ratis.util.AwaitForSignal;
 
-/** Sets where Ratis' thread that applies entries begins and ends. Ratis 3.3 has no API for either, so this goes by reflection (ADR 108). Safe for all threads. */
+/** Sets where Ratis' thread that applies entries begins and ends, and how it waits. Ratis 3.3 has no API for that, so this goes by reflection (ADR 108). Safe for all threads. */
 public final class ApplyingThread {
+    private static final long LONGEST_WAIT_SECONDS = 5;
+
     private ApplyingThread() {}
+
+    /** Has it wait for a {@link KeptSignal}. Ratis' own signal may be lost, so the thread would look ten times a second, and apply such an entry 100 ms late. */
+    static void keepSignals(RaftServer.Division division) {
+        AwaitForSignal kept = new KeptSignal(division.getMemberId()) {
+            @Override
+            public boolean await(long time, TimeUnit unit) throws InterruptedException {
+                return super.await(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS);
+            }
+        };
+        kept.signal(); // In place of one that goes to the former signal meanwhile.
+        AwaitForSignal former = (AwaitForSignal) RatisInternals.replace(updater(division), "awaitForSignal", kept);
+        former.signal();
+    }
 
     /** Has it begin behind {@code index}, and not behind the last snapshot. To be called before anything is committed. */
     static void beginBehind(RaftServer.Division division, long index) {
@@ -26,11 +43,10 @@ public final class ApplyingThread {
     }
 
     private static Object part(RaftServer.Division division, String name) {
-        Supplier<?> updater = (Supplier<?>) field(field(division, "state"), "stateMachineUpdater");
-        return field(updater.get(), name);
+        return field(updater(division), name);
     }
 
-    private static Object field(Object owner, String name) {
-        return call(() -> open(() -> owner.getClass().getDeclaredField(name)).get(owner));
+    private static Object updater(RaftServer.Division division) {
+        return ((Supplier<?>) field(RatisInternals.state(division), "stateMachineUpdater")).get();
     }
 }

@@ -2,13 +2,16 @@ package dev.agora.core.raft.log;
 
 import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.runtime.Causes;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.ratis.statemachine.StateMachine;
 
 /** The state machine of the group: Ratis closes one with its group, so each opening of the group gets its own. Safe for all threads. */
 public final class Machines {
     private final LogApplier applier;
     private final LogMark mark;
+    private final List<Runnable> onEntry = new CopyOnWriteArrayList<>();
     private volatile ApplierStateMachine current;
 
     /** Outlives the machine that met it, until the group has opened again; published to all threads. */
@@ -18,7 +21,16 @@ public final class Machines {
     public Machines(LogApplier applier, LogMark mark) {
         this.applier = applier;
         this.mark = mark;
-        this.current = new ApplierStateMachine(applier, mark, this::logFailed);
+        this.current = machine();
+    }
+
+    private ApplierStateMachine machine() {
+        return new ApplierStateMachine(applier, mark, this::logFailed, () -> onEntry.forEach(Runnable::run));
+    }
+
+    /** {@link RatisLog#onEntry}. */
+    void onEntry(Runnable listener) {
+        onEntry.add(listener);
     }
 
     /** The machine of the present opening. */
@@ -49,7 +61,7 @@ public final class Machines {
 
     /** A machine for the next opening. */
     public StateMachine open() {
-        ApplierStateMachine next = new ApplierStateMachine(applier, mark, this::logFailed);
+        ApplierStateMachine next = machine();
         current = next;
         applier.mayWaitForSpace(true);
         return next;

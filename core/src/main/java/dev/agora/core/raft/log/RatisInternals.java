@@ -25,6 +25,21 @@ public final class RatisInternals {
         return open(() -> STATE.getType().getDeclaredMethod(name, parameters));
     }
 
+    /** The value of a field that the class of {@code owner} declares. */
+    static Object field(Object owner, String name) {
+        return call(() -> open(() -> owner.getClass().getDeclaredField(name)).get(owner));
+    }
+
+    /** Gives such a field another value, and returns the former one. */
+    static Object replace(Object owner, String name, Object value) {
+        Field field = open(() -> owner.getClass().getDeclaredField(name));
+        return call(() -> {
+            Object former = field.get(owner);
+            field.set(owner, value);
+            return former;
+        });
+    }
+
     /** Finds a field or method and makes it accessible. @throws IllegalStateException when this version lacks it */
     public static <T extends AccessibleObject> T open(CheckedSupplier<T, ReflectiveOperationException> lookup) {
         T member = call(lookup);

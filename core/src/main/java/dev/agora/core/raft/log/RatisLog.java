@@ -73,6 +73,11 @@ public final class RatisLog {
         machines.current().abandon();
     }
 
+    /** Calls {@code listener} before each entry with commands is appended to this node's log; on a thread of Ratis, must not block. */
+    public void onEntry(Runnable listener) {
+        machines.onEntry(listener);
+    }
+
     /** {@link ReplicatedLog#submit}. */
     public CompletionStage<CommitOutcome<byte[]>> submit(byte[] entry) {
         if (entry.length > ReplicatedLog.MAX_ENTRY_BYTES) {

@@ -7,15 +7,21 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.JvmPauseMonitor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks after three threads of Ratis 3.3, to which only their names lead. Safe for all threads. */
+/** Looks after four threads of Ratis 3.3, to which no API leads. Safe for all threads. */
 public final class RatisThreads {
     private static final Logger log = LoggerFactory.getLogger(RatisThreads.class);
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
     private RatisThreads() {}
+
+    /** Ends the thread that looks for pauses of the JVM three times a second. Gossip names pauses, and a leader that nobody follows any more resigns anyway. */
+    public static void endPauseMonitor(RaftServer server) {
+        ((JvmPauseMonitor) RatisInternals.field(server, "pauseMonitor")).stop();
+    }
 
     /** Whether a candidate asks for votes no more. Its thread ends for good when it cannot write the new term to the disk. */
     public static boolean isElectionDead(RaftServer.Division division) {

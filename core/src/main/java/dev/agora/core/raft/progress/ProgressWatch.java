@@ -7,6 +7,7 @@ import dev.agora.core.raft.progress.FlushProgress.Pace;
 import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Poll;
 import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,6 +30,9 @@ public final class ProgressWatch implements AutoCloseable {
     /** A little more than a quarter of {@link FlushProgress#WARNING}, so that four periods are never too short for it. */
     private static final Duration PERIOD = Duration.ofMillis(260);
 
+    /** While all entries are flushed, committed and applied, nothing can stand still. */
+    private static final Duration REST = Duration.ofSeconds(5);
+
     private static final String SLOW = "a write of the log has waited for its disk for "
             + FlushProgress.WARNING.toSeconds() + " s or more; look at the device under data.path";
     private static final String STALLED = "the disk has completed no write of the log for "
@@ -44,6 +48,7 @@ public final class ProgressWatch implements AutoCloseable {
     private final RatisLog ratis;
     private final RatisGroup group;
     private final ReadinessBoard readiness;
+    private final Membership membership;
     private final LagReport report;
     private final Ticker ticker;
     private final Lane lane = new Lane("progress-watch");
@@ -59,6 +64,7 @@ public final class ProgressWatch implements AutoCloseable {
     /** Reports a stalled disk to {@code readiness} and a lag to {@code membership}, once it is started. */
     public ProgressWatch(
             RatisLog ratis, RatisGroup group, ReadinessBoard readiness, Membership membership, Ticker ticker) {
+        this.membership = membership;
         this.report = new LagReport(membership);
         this.ratis = ratis;
         this.group = group;
@@ -66,9 +72,13 @@ public final class ProgressWatch implements AutoCloseable {
         this.ticker = ticker;
     }
 
-    /** Looks four times a second from now on. */
+    /** Looks four times a second from now on, unless the log is at rest. */
     public void start() {
-        var _ = lane.every(PERIOD, this::look);
+        Poll looks = new Poll(lane, PERIOD, this::look);
+        ratis.onEntry(looks::stir);
+        readiness.listen(_ -> looks.stir());
+        var _ = membership.listen(_ -> looks.stir());
+        looks.start();
     }
 
     /** That the replica is behind, in words for the operator; empty while it keeps up, or a hindrance says more. */
@@ -81,24 +91,26 @@ public final class ProgressWatch implements AutoCloseable {
         return Optional.of(SLOW).filter(_ -> pace == Pace.SLOW);
     }
 
-    private void look() {
+    private Duration look() {
         RaftServer.Division division = ratis.division();
         report.look(behind.isPresent() || readiness.now().isolation().isPresent(), division != null, ticker.nanos());
         if (division == null || !division.getInfo().getLifeCycleState().isRunning()) {
             notePace(Pace.NORMAL);
             noteLag(Optional.empty());
-            return;
+            return Duration.ZERO;
         }
         long now = ticker.nanos();
         RaftLog entries = division.getRaftLog();
         long flushed = entries.getFlushIndex();
-        notePace(flushes.look(entries.getNextIndex() - 1, flushed, now));
+        long last = entries.getNextIndex() - 1;
+        notePace(flushes.look(last, flushed, now));
         long committed = entries.getLastCommittedIndex();
         long applied = ratis.status().appliedIndex();
         long passed = ratis.passedIndex();
         boolean isStuck = applying.look(committed, passed, now).compareTo(Lag.LIMIT) >= 0;
-        boolean isBehind = lag.isBehind(committed(division), applied, now)
-                && readiness.now().isolation().isEmpty();
+        long known = committed(division);
+        boolean isIsolated = readiness.now().isolation().isPresent();
+        boolean isBehind = lag.isBehind(known, applied, now) && !isIsolated;
         noteLag(isBehind ? Optional.of(isStuck ? STUCK : BEHIND) : Optional.empty());
         Confirmations others = confirmations(division);
         if (pace == Pace.STALLED
@@ -116,6 +128,7 @@ public final class ProgressWatch implements AutoCloseable {
         if (answers.shouldGo(mayGo ? committed : passed, passed, now)) {
             var _ = group.makeRoom(division, others.flushed()::containsKey, UNAPPLIED);
         }
+        return !isIsolated && Math.min(flushed, passed) >= Math.max(last, known) ? REST : Duration.ZERO;
     }
 
     private Confirmations confirmations(RaftServer.Division division) {

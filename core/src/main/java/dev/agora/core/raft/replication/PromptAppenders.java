@@ -2,6 +2,7 @@ package dev.agora.core.raft.replication;
 
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.log.KeptSignal;
 import dev.agora.core.raft.log.LogCache;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.peer.PeerTls;

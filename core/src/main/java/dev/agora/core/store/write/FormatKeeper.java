@@ -71,7 +71,7 @@ public final class FormatKeeper implements AutoCloseable {
     }
 
     private void look() {
-        if (formats.highest() == LogFormats.FIRST || replicated.status().role() != LogStatus.Role.LEADER) {
+        if (reached >= formats.highest() || replicated.status().role() != LogStatus.Role.LEADER) {
             return;
         }
         worker.start(() -> {
@@ -85,6 +85,7 @@ public final class FormatKeeper implements AutoCloseable {
 
     private void propose() {
         int present = present();
+        reached = present;
         int next = plan(formats.highest()).reachable();
         if (next > present
                 && writer.write(new Command.FormatVersion(next)) instanceof CommitOutcome.Committed<Applied>) {

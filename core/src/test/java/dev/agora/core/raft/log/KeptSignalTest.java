@@ -1,4 +1,4 @@
-package dev.agora.core.raft.replication;
+package dev.agora.core.raft.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,16 +1,17 @@
-package dev.agora.core.raft.replication;
+package dev.agora.core.raft.log;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.AwaitForSignal;
 
 /**
- * Wakes one thread of Ratis, also when that thread only waits a moment later. Ratis' own signal is lost then, and an entry lies until the next heartbeat. Safe for all threads.
+ * Wakes one thread of Ratis, also when that thread only waits a moment later. Ratis' own signal is lost then, and an entry lies until that wait times out. Safe for all threads.
  */
-final class KeptSignal extends AwaitForSignal {
+public class KeptSignal extends AwaitForSignal {
     private final Semaphore signals = new Semaphore(0);
 
-    KeptSignal(Object name) {
+    /** @param name shown in Ratis' log */
+    public KeptSignal(Object name) {
         super(name);
     }
 
