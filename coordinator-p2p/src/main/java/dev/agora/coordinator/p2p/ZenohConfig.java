@@ -44,7 +44,7 @@ final class ZenohConfig {
                     retry: {period_init_ms: 200, period_max_ms: 2000, period_increase_factor: 2},
                 },
                 scouting: {multicast: {enabled: false}, gossip: {enabled: true, autoconnect: {peer: ['peer']}}},
-                transport: {link: {tx: {keep_alive: 4}}},
+                transport: {link: {tx: {keep_alive: 3}}},
             }""";
 
     private static final JsonMapper JSON5 = JsonMapper.builder()

@@ -24,10 +24,10 @@ record ZenohSettings(String extraConfig, Duration lease, Duration blockTimeout, 
                             + String.join(", ", ZenohConfig.ALLOWED)),
             PropertySpec.duration(
                     "lease",
-                    2_000,
+                    5_000,
                     500,
                     60_000,
-                    "How long a silent peer keeps its connection; too low drops peers that pause, too high hides dead ones"),
+                    "How long a silent peer keeps its connection; too low drops peers that pause and wakes an idle node more often, too high hides dead ones"),
             PropertySpec.duration(
                     "blockTimeout",
                     500,

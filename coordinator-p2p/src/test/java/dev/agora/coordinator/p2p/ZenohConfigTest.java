@@ -33,7 +33,7 @@ class ZenohConfigTest {
                 .isEqualTo("[\"tcp/10.0.0.8:7447\",\"tcp/fd00::9:7448\"]");
         assertThat(config.at("/connect/timeout_ms").asInt()).isEqualTo(-1);
         assertThat(config.at("/scouting/multicast/enabled").asBoolean()).isFalse();
-        assertThat(config.at("/transport/link/tx/lease").asInt()).isEqualTo(2_000);
+        assertThat(config.at("/transport/link/tx/lease").asInt()).isEqualTo(5_000);
         assertThat(config.at("/transport/link/tx/queue/congestion_control/block/wait_before_close")
                         .asInt())
                 .isEqualTo(500_000);
@@ -58,7 +58,7 @@ class ZenohConfigTest {
                 Optional.empty());
         assertThat(config.at("/connect/endpoints")).hasSize(3);
         assertThat(config.at("/transport/link/tx/lease").asInt()).isEqualTo(3_000);
-        assertThat(config.at("/transport/link/tx/keep_alive").asInt()).isEqualTo(4);
+        assertThat(config.at("/transport/link/tx/keep_alive").asInt()).isEqualTo(3);
     }
 
     @Test
