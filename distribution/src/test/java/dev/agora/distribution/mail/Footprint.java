@@ -1,11 +1,14 @@
 package dev.agora.distribution.mail;
 
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** What all processes of a server take of the machine. */
@@ -37,6 +40,23 @@ final class Footprint {
         return processes(first).stream()
                 .map(process -> process.info().totalCpuDuration().orElse(Duration.ZERO))
                 .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** How often each thread of a process was given a processor since its start, by its folder in {@code /proc}. */
+    static Map<Path, Long> wakes(long process) throws IOException {
+        Map<Path, Long> wakes = new HashMap<>();
+        for (Path thread : DurableFiles.entries(Path.of("/proc/" + process + "/task"))) {
+            try {
+                String[] counts =
+                        Files.readString(thread.resolve("schedstat")).strip().split(" ");
+                wakes.put(thread, Long.parseLong(counts[2]));
+            } catch (IOException gone) {
+                if (Files.exists(thread)) {
+                    throw gone;
+                }
+            }
+        }
+        return wakes;
     }
 
     private static List<ProcessHandle> processes(long number) {

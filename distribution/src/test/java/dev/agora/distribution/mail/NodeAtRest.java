@@ -4,8 +4,10 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.distribution.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -19,6 +21,7 @@ final class NodeAtRest implements Row {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(10);
     private static final double SECOND_MILLIS = 1e3;
+    private static final double SECOND_NANOS = 1e9;
     private static final double MEGABYTE = 1e6;
     private static final double PERCENT = 100;
 
@@ -30,11 +33,11 @@ final class NodeAtRest implements Row {
     @Override
     public List<Figure> measure(Stage stage) throws Exception {
         Door dovecot = stage.dovecot();
-        double ofDovecot = processor(stage, dovecot.process());
+        Rest ofDovecot = watch(stage, dovecot.process());
         double theirMemory = Footprint.resident(dovecot) / MEGABYTE;
-        double ofRatis;
+        Rest ofRatis;
         try (RawRatis ratis = stage.ratis(NODES)) {
-            ofRatis = processor(stage, ratis.follower());
+            ofRatis = watch(stage, ratis.follower());
         }
         NodeProcess node = stage.agora(NODES).getLast();
         Times starts = new Times();
@@ -50,13 +53,14 @@ final class NodeAtRest implements Row {
             });
         }
         double seconds = starts.median() / SECOND_MILLIS;
-        double ours = processor(stage, node.pid());
+        Rest ours = watch(stage, node.pid());
         double memory = Footprint.resident(Stage.door(node)) / MEGABYTE;
         String idle = "processor of an idle node of three, of one core";
         return List.of(
                 Figure.of("a node's start until ready", "s", Double.NaN, seconds, Bar.atMost(seconds, 2.5, "s")),
-                Figure.of(idle, "%", ofDovecot, ours, Bar.atMost(ours, 1, "%")),
-                Figure.of(idle + ", beside raw Ratis", "%", ofRatis, ours, Bar.NONE),
+                Figure.of(idle, "%", ofDovecot.percent, ours.percent, Bar.atMost(ours.percent, 1, "%")),
+                Figure.of(idle + ", beside raw Ratis", "%", ofRatis.percent, ours.percent, Bar.NONE),
+                Figure.of("wakes of its threads, beside raw Ratis", "/s", ofRatis.wakes, ours.wakes, Bar.NONE),
                 Figure.of("memory of an idle node of three", "MB", theirMemory, memory, Bar.atMost(memory, 250, "MB")));
     }
 
@@ -66,13 +70,21 @@ final class NodeAtRest implements Row {
         }
     }
 
-    /** Percent of one core that a server takes once it has had time to settle. */
-    private static double processor(Stage stage, long server) throws Exception {
+    /** What a server takes once it has had time to settle. */
+    private static Rest watch(Stage stage, long server) throws Exception {
         stage.pass(stage.scale().warmUp());
         long begun = Ticker.system().nanos();
         Duration before = Footprint.processor(server);
+        Map<Path, Long> woken = Footprint.wakes(server);
         stage.pass(stage.scale().rest());
         double processor = Footprint.processor(server).minus(before).toNanos();
-        return processor * PERCENT / (Ticker.system().nanos() - begun);
+        long wakes = Footprint.wakes(server).entrySet().stream()
+                .mapToLong(thread -> thread.getValue() - woken.getOrDefault(thread.getKey(), 0L))
+                .sum();
+        double passed = Ticker.system().nanos() - begun;
+        return new Rest(processor * PERCENT / passed, wakes * SECOND_NANOS / passed);
     }
+
+    /** Percent of one core, and wakes a second. The wakes hardly depend on the machine's speed. */
+    private record Rest(double percent, double wakes) {}
 }
