@@ -45,6 +45,11 @@ public record Words(Field field, String text) {
         return OpaqueFields.include(name) ? Optional.empty() : Optional.of(new Words(Field.HEADERS, text));
     }
 
+    /** Whether the text has a letter or a digit. The index knows nothing of other texts. */
+    public boolean hasTerms() {
+        return new TermStream().over(text).next();
+    }
+
     /** Whether the text has more than {@value #MOST} words and phrases, or more than {@value #MOST_TERMS} terms. */
     public boolean areTooMany() {
         List<List<String>> phrases = phrases();

@@ -98,6 +98,16 @@ class LaggingIndexTest extends OneImapNode implements WordSearch {
         assertThat(waits).map(Duration::isPositive).containsExactly(true, false, false);
     }
 
+    @Test
+    void runsNoRoundsForATextWithoutWords() throws IOException {
+        assertThat(search("OR TEXT \"?!\" TEXT rain")).contains("* SEARCH 1 301 601 901\r\n");
+
+        assertThat(waits)
+                .as("only later rounds ask without a wait")
+                .isNotEmpty()
+                .allMatch(Duration::isPositive);
+    }
+
     private String search(String key) throws IOException {
         try (Socket socket = connect()) {
             return ask(socket, "a LOGIN anna secret\r\nb SELECT INBOX\r\nc SEARCH " + key, "c OK");

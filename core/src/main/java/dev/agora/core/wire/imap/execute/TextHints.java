@@ -39,8 +39,11 @@ final class TextHints {
         return known.values().stream().anyMatch(TextHits::isIncomplete);
     }
 
-    /** Those that have a text in a field of the index. Nothing is known when the answer has no room in memory. */
+    /** Those that have a text in a field of the index. Nothing is known of a text without terms, or when the answer has no room in memory. */
     TextHits of(Words text) {
+        if (!text.hasTerms()) {
+            return TextHits.UNKNOWN; // Not among the known answers, where it would look like an index that is behind.
+        }
         return known.computeIfAbsent(text, asked -> {
             turns.next();
             boolean isCheap = asked.field() != Words.Field.BODY && asked.field() != Words.Field.TEXT;
