@@ -45,6 +45,11 @@ public record Words(Field field, String text) {
         return OpaqueFields.include(name) ? Optional.empty() : Optional.of(new Words(Field.HEADERS, text));
     }
 
+    /** What the index has of each message with a header field of that name. The quotes say that its terms are whole. */
+    public static Words headerName(String name) {
+        return new Words(Field.HEADERS, '"' + name.replace('"', ' ').replace('\\', ' ') + '"');
+    }
+
     /** Whether the text has a letter or a digit. The index knows nothing of other texts. */
     public boolean hasTerms() {
         return new TermStream().over(text).next();

@@ -49,17 +49,15 @@ public sealed interface EmailFilter {
      *
      * @param folded the text as a search compares it; empty for any value
      * @param text as the client wrote it, for the search index
-     * @param hint words that each message with the field has; whether it has the field is seen in the message
      * @param phrases those of a text with blanks or quotes. Any other text, such as an id, is looked for as it is
      */
-    record HasHeader(String name, String folded, String text, Words hint, List<String> phrases) implements EmailFilter {
+    record HasHeader(String name, String folded, String text, List<String> phrases) implements EmailFilter {
         /** For a name and a text as the client wrote them. */
         public HasHeader(String name, String text) {
             this(
                     name,
                     LinearText.folded(text),
                     text,
-                    new Words(Words.Field.HEADERS, "\"" + name.replace("\"", "") + "\""),
                     text.contains(" ") || text.contains("\"")
                             ? new Words(Words.Field.HEADERS, text).spaced()
                             : List.of());

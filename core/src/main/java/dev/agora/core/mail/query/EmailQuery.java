@@ -130,7 +130,7 @@ public final class EmailQuery {
     /** What the index says of a condition: a message fits only if it is in each of these. */
     private List<FoundEmails> find(AccountId account, EmailFilter condition) {
         if (condition instanceof EmailFilter.HasHeader header) {
-            FoundEmails named = find(account, header.hint());
+            FoundEmails named = find(account, Words.headerName(header.name()));
             return Words.inHeader(header.name(), header.text())
                     .map(value ->
                             List.of(search.holding(account, value, searchWait).may(), named))

@@ -113,6 +113,14 @@ final class SharedReadsTest extends OnJmapNode {
     }
 
     @Test
+    void findsAFieldWithAQuoteOrBackslashInItsName() throws IOException {
+        node.append("X-One\\Two: a\r\nX-Three\"Four: b\r\n\r\n");
+
+        assertThat(query("{'header':['X-One\\u005CTwo']}")).containsExactly("e501");
+        assertThat(query("{'header':['X-Three\\u0022Four']}")).containsExactly("e501");
+    }
+
+    @Test
     void readsNoFileForTheHeaderOfALargeMessage() throws IOException {
         node.append("List-Id: news\r\nSubject: rain\r\n\r\n" + "b".repeat(Body.MOST_INLINE_BYTES));
         assertThat(query("{'header':['List-Id']}")).as("the index has read it").containsExactly("e501");

@@ -28,7 +28,7 @@ public final class HeaderHits {
         // The index does not know which of the other fields has the text. It has their names too.
         Words words = Words.inHeader(key.field(), key.text())
                 .filter(_ -> !key.text().isBlank())
-                .orElseGet(() -> new Words(Words.Field.HEADERS, key.field() + ":"));
+                .orElseGet(() -> Words.headerName(key.field()));
         return new TextHits(index.apply(words).may(), FoundEmails.ALL);
     }
 }
