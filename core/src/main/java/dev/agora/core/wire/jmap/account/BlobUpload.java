@@ -124,7 +124,7 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
     private static Slice range(Slice whole, JsonNode source) {
         long offset = source.path("offset").asLong(0);
         long length = source.hasNonNull("length") ? source.get("length").asLong() : whole.size() - offset;
-        if (offset < 0 || length < 0 || offset + length > whole.size()) {
+        if (offset < 0 || length < 0 || length > whole.size() - offset) {
             throw MethodError.invalidProperties("the blob has " + whole.size() + " octets, not that range", "data");
         }
         return whole.range(offset, length);
