@@ -166,7 +166,7 @@ final class FilterReader {
     }
 
     private static long number(JsonNode value) {
-        if (!value.isIntegralNumber() || value.longValue() < 0) {
+        if (!value.isIntegralNumber() || !value.canConvertToLong() || value.longValue() < 0) {
             throw MethodError.invalid("a whole number is expected, not " + value);
         }
         return value.longValue();
