@@ -1,6 +1,10 @@
 package dev.agora.core.wire.imap.command;
 
+import dev.agora.core.model.TimeRange;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 
 /** One criterion of SEARCH (RFC 9051 §6.4.4, RFC 3501 §6.4.4, RFC 5032, RFC 7162 §3.1.5, RFC 8474 §6). */
@@ -76,6 +80,16 @@ public sealed interface SearchKey {
             /** That day or later. */
             SINCE
         }
+
+        /** The instants of the matching days, in UTC. */
+        public TimeRange range() {
+            Instant midnight = day.atStartOfDay().toInstant(ZoneOffset.UTC);
+            return switch (relation) {
+                case BEFORE -> TimeRange.until(midnight);
+                case ON -> new TimeRange(midnight, midnight.plus(Duration.ofDays(1)));
+                case SINCE -> TimeRange.since(midnight);
+            };
+        }
     }
 
     /** A header field contains the text, decoded, without regard to case; an empty text asks that the field is there. */
@@ -97,10 +111,20 @@ public sealed interface SearchKey {
     record ModSeq(long least) implements SearchKey {}
 
     /** Internal date at least so long ago (WITHIN). */
-    record Older(long seconds) implements SearchKey {}
+    record Older(long seconds) implements SearchKey {
+        /** The matching dates. They and {@code now} are in whole milliseconds. */
+        public TimeRange range(Instant now) {
+            return TimeRange.until(now.minusSeconds(seconds).plusMillis(1));
+        }
+    }
 
     /** Internal date at most so long ago (WITHIN). */
-    record Younger(long seconds) implements SearchKey {}
+    record Younger(long seconds) implements SearchKey {
+        /** The matching dates. */
+        public TimeRange range(Instant now) {
+            return TimeRange.since(now.minusSeconds(seconds));
+        }
+    }
 
     /** The object id of the message (RFC 8474). */
     record EmailIdentity(String id) implements SearchKey {}

@@ -7,10 +7,8 @@ import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.TextHits;
 import dev.agora.core.search.Words;
 import dev.agora.core.wire.imap.command.SearchKey;
-import dev.agora.core.wire.imap.command.SearchKey.Date.Relation;
 import dev.agora.core.wire.imap.command.SequenceSet;
-import java.time.Duration;
-import java.time.LocalDate;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -78,8 +76,8 @@ public final class SearchMatcher {
             case SearchKey.Larger(long octets) -> row.octets() > octets;
             case SearchKey.Smaller(long octets) -> row.octets() < octets;
             case SearchKey.ModSeq(long least) -> row.modSeq().value() >= least;
-            case SearchKey.Older(long seconds) -> age(row).compareTo(Duration.ofSeconds(seconds)) >= 0;
-            case SearchKey.Younger(long seconds) -> age(row).compareTo(Duration.ofSeconds(seconds)) <= 0;
+            case SearchKey.Older older -> older.range(context.now()).contains(row.internalDate());
+            case SearchKey.Younger younger -> younger.range(context.now()).contains(row.internalDate());
             case SearchKey.EmailIdentity(String id) -> Ids.of(row.email()).equals(id);
             case SearchKey.ThreadIdentity(String id) -> Ids.of(row.thread()).equals(id);
         };
@@ -102,31 +100,20 @@ public final class SearchMatcher {
         return hits.may().test(email) && (!hits.open().test(email) || read.test(candidate.text()));
     }
 
-    private Duration age(MessageRow row) {
-        return Duration.between(row.internalDate(), context.now());
-    }
-
     private boolean contains(SequenceSet set, long number, long max) {
         // The same set is asked for each message: resolve it once.
         return resolved.computeIfAbsent(set, unresolved -> unresolved.resolve(max))
                 .containsResolved(number);
     }
 
-    private boolean matchesDate(SearchKey.Date date, Candidate candidate) {
-        Optional<LocalDate> day = switch (date.of()) {
-            case INTERNAL -> Optional.of(LocalDate.ofInstant(candidate.row.internalDate(), ZoneOffset.UTC));
-            case SAVED -> Optional.of(LocalDate.ofInstant(candidate.row.saved(), ZoneOffset.UTC));
-            case SENT -> candidate.text().sentDay();
+    private static boolean matchesDate(SearchKey.Date date, Candidate candidate) {
+        Optional<Instant> instant = switch (date.of()) {
+            case INTERNAL -> Optional.of(candidate.row.internalDate());
+            case SAVED -> Optional.of(candidate.row.saved());
+            case SENT ->
+                candidate.text().sentDay().map(day -> day.atStartOfDay().toInstant(ZoneOffset.UTC));
         };
-        return day.isPresent() && isIn(date.relation(), day.get().compareTo(date.day()));
-    }
-
-    private static boolean isIn(Relation relation, int comparison) {
-        return switch (relation) {
-            case BEFORE -> comparison < 0;
-            case ON -> comparison == 0;
-            case SINCE -> comparison >= 0;
-        };
+        return instant.filter(date.range()::contains).isPresent();
     }
 
     /** One message under test; loads its text when first asked. */

@@ -14,9 +14,7 @@ import dev.agora.core.search.TextHits;
 import dev.agora.core.search.Words;
 import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.content.HeaderHits;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,10 +55,9 @@ final class SearchNarrowing {
             case SearchKey.SavedResult _ -> exactly(mailbox.saved().and(among));
             case SearchKey.ModSeq(long least) ->
                 atMost(least > 1 && mayWalk() ? mailbox.changedAmong(among, new Position(least - 1)) : among);
-            case SearchKey.Date date when date.of() == SearchKey.Date.Of.INTERNAL -> ofReceived(range(date), among);
-            case SearchKey.Older(long seconds) ->
-                ofReceived(TimeRange.until(now.minusSeconds(seconds).plusMillis(1)), among);
-            case SearchKey.Younger(long seconds) -> ofReceived(TimeRange.since(now.minusSeconds(seconds)), among);
+            case SearchKey.Date date when date.of() == SearchKey.Date.Of.INTERNAL -> ofReceived(date.range(), among);
+            case SearchKey.Older older -> ofReceived(older.range(now), among);
+            case SearchKey.Younger younger -> ofReceived(younger.range(now), among);
             case SearchKey.Header header -> ofText(HeaderHits.of(header, hints::of), among);
             case SearchKey.Body body -> ofText(hints.of(new Words(Words.Field.BODY, body.text())), among);
             case SearchKey.Text text -> ofText(hints.of(new Words(Words.Field.TEXT, text.text())), among);
@@ -80,7 +77,7 @@ final class SearchNarrowing {
         List<SearchKey> last = new ArrayList<>();
         for (SearchKey key : keys) {
             if (key instanceof SearchKey.Date date && date.of() == SearchKey.Date.Of.INTERNAL) {
-                received = received.and(range(date));
+                received = received.and(date.range());
             } else if (key.has(SearchKey.Keyword.class)) {
                 last.add(key);
             } else {
@@ -124,15 +121,6 @@ final class SearchNarrowing {
     /** What a walk finds; nothing is known when there were too many walks, or this one is given up. */
     private SearchScope walked(UidSet among, Supplier<Optional<UidSet>> walk) {
         return mayWalk() ? walk.get().map(SearchScope::exactly).orElse(atMost(among)) : atMost(among);
-    }
-
-    private static TimeRange range(SearchKey.Date date) {
-        Instant midnight = date.day().atStartOfDay().toInstant(ZoneOffset.UTC);
-        return switch (date.relation()) {
-            case BEFORE -> TimeRange.until(midnight);
-            case ON -> new TimeRange(midnight, midnight.plus(Duration.ofDays(1)));
-            case SINCE -> TimeRange.since(midnight);
-        };
     }
 
     private SearchScope ofText(TextHits hits, UidSet among) {
