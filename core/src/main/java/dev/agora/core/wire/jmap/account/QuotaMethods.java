@@ -80,11 +80,7 @@ final class QuotaMethods {
         return context.read(
                 account,
                 view -> new GetMethod.Objects(
-                        state(view),
-                        quota(view).filter(_ -> knowsMail).stream()
-                                .filter(_ -> ids.filter(wanted -> !wanted.contains(ID))
-                                        .isEmpty())
-                                .toList()));
+                        state(view), quota(view).filter(_ -> knowsMail).stream().toList()));
     }
 
     private static ObjectNode changes(Arguments arguments, CallContext context) {

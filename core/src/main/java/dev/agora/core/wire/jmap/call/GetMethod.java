@@ -17,7 +17,7 @@ public record GetMethod(Set<String> properties, Reader reader) implements JmapMe
     /** Reads objects of one type. */
     @FunctionalInterface
     public interface Reader {
-        /** The objects with these ids, or all when none are given, with all their properties; and the state at that moment. */
+        /** At least the objects with these ids, or all when none are given, with all their properties; and the state at that moment. */
         Objects read(AccountId account, Optional<Set<String>> ids, CallContext context);
     }
 
@@ -55,7 +55,7 @@ public record GetMethod(Set<String> properties, Reader reader) implements JmapMe
         return Optional.of(ids);
     }
 
-    static void requireKnown(List<String> names, Set<String> known) {
+    private static void requireKnown(List<String> names, Set<String> known) {
         for (String name : names) {
             if (!known.contains(name)) {
                 throw MethodError.invalid("there is no property '" + name + "'");
@@ -68,15 +68,16 @@ public record GetMethod(Set<String> properties, Reader reader) implements JmapMe
         return Json.object().put("accountId", Ids.of(account)).put("state", state);
     }
 
-    /** Adds what was found, with the wanted properties, and what was not. */
-    static void fill(
+    /** Adds the named objects that were found, with the wanted properties, and the ids of the others. */
+    private static void fill(
             ObjectNode response, List<ObjectNode> found, Optional<Set<String>> ids, Optional<List<String>> wanted) {
         Set<String> missing = new LinkedHashSet<>(ids.orElse(Set.of()));
         ArrayNode list = response.putArray("list");
         for (ObjectNode object : found) {
-            missing.remove(object.path("id").asText());
-            wanted.ifPresent(names -> object.retain(with("id", names)));
-            list.add(object);
+            if (ids.isEmpty() || missing.remove(object.path("id").asText())) {
+                wanted.ifPresent(names -> object.retain(with("id", names)));
+                list.add(object);
+            }
         }
         response.set("notFound", Json.array(missing, id -> id));
     }

@@ -116,11 +116,9 @@ public final class PushMethods {
     private static GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
         List<ObjectNode> found = new ArrayList<>();
         for (SmallObject stored : context.read(account, view -> view.objects(ObjectKind.PUSH_SUBSCRIPTION))) {
-            String id = Ids.PUSH.of(stored.id());
             Subscription subscription = Subscription.decode(stored.value());
-            if (ids.map(wanted -> wanted.contains(id)).orElse(true)
-                    && subscription.credential().equals(context.user().credential())) {
-                found.add(json(subscription).put("id", id));
+            if (subscription.credential().equals(context.user().credential())) {
+                found.add(json(subscription).put("id", Ids.PUSH.of(stored.id())));
             }
         }
         return new GetMethod.Objects("", found);

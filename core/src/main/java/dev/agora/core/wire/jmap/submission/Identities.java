@@ -37,13 +37,7 @@ final class Identities {
 
     static GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
         return context.read(
-                account,
-                view -> new GetMethod.Objects(
-                        ChangesMethod.State.of(view, ChangeType.IDENTITY),
-                        all(view).stream()
-                                .filter(identity -> ids.filter(wanted -> !wanted.contains(id(identity)))
-                                        .isEmpty())
-                                .toList()));
+                account, view -> new GetMethod.Objects(ChangesMethod.State.of(view, ChangeType.IDENTITY), all(view)));
     }
 
     private static String id(ObjectNode identity) {

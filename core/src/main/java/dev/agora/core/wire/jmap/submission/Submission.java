@@ -36,13 +36,7 @@ final class Submission {
     static GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
         return context.read(
                 account,
-                view -> new GetMethod.Objects(
-                        ChangesMethod.State.of(view, ChangeType.EMAIL_SUBMISSION),
-                        all(view).stream()
-                                .filter(submission -> ids.filter(wanted -> !wanted.contains(
-                                                submission.path("id").asText()))
-                                        .isEmpty())
-                                .toList()));
+                view -> new GetMethod.Objects(ChangesMethod.State.of(view, ChangeType.EMAIL_SUBMISSION), all(view)));
     }
 
     /** All submissions, the oldest first. */

@@ -32,12 +32,10 @@ final class VacationMethods {
     private VacationMethods() {}
 
     static GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
-        boolean isWanted = ids.map(wanted -> wanted.contains(ID)).orElse(true);
         return context.read(
                 account,
                 view -> new GetMethod.Objects(
-                        ChangesMethod.State.of(view, ChangeType.VACATION_RESPONSE),
-                        isWanted ? List.of(json(stored(view))) : List.of()));
+                        ChangesMethod.State.of(view, ChangeType.VACATION_RESPONSE), List.of(json(stored(view)))));
     }
 
     private static Vacation stored(AccountView view) {
