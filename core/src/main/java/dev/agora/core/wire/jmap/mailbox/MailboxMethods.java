@@ -67,7 +67,7 @@ public final class MailboxMethods {
                 SetMethod.of(
                         "Mailbox/set", Capability.MAIL, ChangeType.MAILBOX, call -> call.inRounds(() -> set(call))),
                 JmapMethod.read("Mailbox/query", Capability.MAIL, new MailboxQuery()::call),
-                JmapMethod.read("Mailbox/queryChanges", Capability.MAIL, new MailboxQueryChanges()::call));
+                JmapMethod.read("Mailbox/queryChanges", Capability.MAIL, new MailboxQuery()::changes));
     }
 
     private static GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
