@@ -85,14 +85,9 @@ final class MailboxSelection {
 
     /** A mailbox stays only when all above it do. */
     private static void keepWithParents(List<MailboxObject> all, Set<MailboxId> fitting) {
-        boolean goesOn = true;
-        while (goesOn) {
-            goesOn = false;
-            for (MailboxObject mailbox : all) {
-                boolean isOrphan = mailbox.parent()
-                        .filter(above -> !fitting.contains(above))
-                        .isPresent();
-                goesOn |= isOrphan && fitting.remove(mailbox.id());
+        for (MailboxObject mailbox : tree(all)) {
+            if (mailbox.parent().filter(above -> !fitting.contains(above)).isPresent()) {
+                fitting.remove(mailbox.id());
             }
         }
     }
