@@ -44,35 +44,29 @@ final class EmailContent {
     }
 
     private Summary summary() {
-        Summary known = summary;
-        if (known == null) {
-            known = stored != null ? stored.decode() : Summary.of(bytes());
-            summary = known;
+        if (summary == null) {
+            summary = stored != null ? stored.decode() : Summary.of(bytes());
         }
-        return known;
+        return summary;
     }
 
     /** The message's bytes, taken apart. */
     MimePart message() {
-        MimePart known = message;
-        if (known == null) {
+        if (message == null) {
             Optional<PartStructure> structure = stored == null && summary == null
                     ? Optional.empty()
                     : summary().structure();
             MessageBytes all = bytes();
-            known = structure.map(parts -> new MimePart(all, parts)).orElseGet(() -> MimePart.of(all));
-            message = known;
+            message = structure.map(parts -> new MimePart(all, parts)).orElseGet(() -> MimePart.of(all));
         }
-        return known;
+        return message;
     }
 
     Envelope envelope() {
-        Envelope known = envelope;
-        if (known == null) {
-            known = stored != null && stored.isWhole() ? stored.envelope() : Envelope.of(HeaderBlock.of(bytes()));
-            envelope = known;
+        if (envelope == null) {
+            envelope = stored != null && stored.isWhole() ? stored.envelope() : Envelope.of(HeaderBlock.of(bytes()));
         }
-        return known;
+        return envelope;
     }
 
     /** The ids of the References field; empty when the summary may lack some. */
@@ -89,26 +83,22 @@ final class EmailContent {
     }
 
     MessageParts parts() {
-        MessageParts known = parts;
-        if (known == null) {
-            known = new MessageParts(
+        if (parts == null) {
+            parts = new MessageParts(
                     summary().structure().orElseGet(() -> message().structure()));
-            parts = known;
         }
-        return known;
+        return parts;
     }
 
     /** All header fields of the message. */
     List<HeaderField> fields() {
-        List<HeaderField> known = fields;
-        if (known == null) {
-            known = HeaderBlock.of(Optional.ofNullable(stored)
+        if (fields == null) {
+            fields = HeaderBlock.of(Optional.ofNullable(stored)
                             .flatMap(EncodedSummary::header)
                             .orElseGet(this::bytes))
                     .fields();
-            fields = known;
         }
-        return known;
+        return fields;
     }
 
     /** Header fields of the message, among them all of this name. */
@@ -126,11 +116,9 @@ final class EmailContent {
     }
 
     private MessageBytes bytes() {
-        MessageBytes known = bytes;
-        if (known == null) {
-            known = source.get();
-            bytes = known;
+        if (bytes == null) {
+            bytes = source.get();
         }
-        return known;
+        return bytes;
     }
 }
