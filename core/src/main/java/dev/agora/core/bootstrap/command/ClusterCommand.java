@@ -67,7 +67,6 @@ final class ClusterCommand extends CommandGroup {
         public void run() {
             node.call(
                     "x:Cluster/leave",
-                    NodeOptions.noArguments(),
                     left -> "node " + left.path("node").asText()
                             + " has left the cluster and stops; to join again start it with an empty data.path\n");
         }

@@ -5,7 +5,6 @@ import dev.agora.core.bootstrap.terminal.Colours;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import dev.agora.spi.Payload;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 /** Formats the answers of {@code agora coordinator} for an operator. Pure. */
 final class CoordinatorText {
@@ -156,9 +155,7 @@ final class CoordinatorText {
 
     private static String range(JsonNode property) {
         if (property.path("type").asText().equals("choice")) {
-            return StreamSupport.stream(property.path("choices").spliterator(), false)
-                    .map(JsonNode::asText)
-                    .collect(Collectors.joining(", "));
+            return property.path("choices").valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
         }
         return property.path("type").asText().equals("flag")
                 ? ""

@@ -23,7 +23,7 @@ final class RecoverCommand extends NodeCommand implements Runnable {
     @Override
     public void run() {
         if (chosen.isEmpty()) {
-            node.call("x:Recovery/get", NodeOptions.noArguments(), RecoverCommand::table);
+            node.call("x:Recovery/get", RecoverCommand::table);
             return;
         }
         var _ = node.call(

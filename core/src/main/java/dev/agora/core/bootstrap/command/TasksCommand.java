@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 final class TasksCommand extends NodeCommand implements Runnable {
     @Override
     public void run() {
-        node.call("x:Task/get", NodeOptions.noArguments(), TasksCommand::table);
+        node.call("x:Task/get", TasksCommand::table);
     }
 
     static String table(JsonNode answer) {

@@ -233,17 +233,10 @@ final class Tokens {
 
     /** The literal that comes next, whatever its octets. */
     byte[] literal() throws BadSyntax {
-        if (!isLiteral()) {
-            throw new BadSyntax("Expected a literal " + where());
-        }
-        Octets octets = raw.literals().get(part);
-        if (octets.isSpooled()) {
+        if (isLiteral() && raw.literals().get(part).isSpooled()) {
             throw new BadSyntax("Expected no message " + where());
         }
-        byte[] bytes = octets.array();
-        part++;
-        at = 0;
-        return bytes;
+        return message().array();
     }
 
     private byte[] quoted() throws BadSyntax {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mime.HeaderBlock;
-import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.SentDate;
 import dev.agora.core.mime.Slice;
@@ -55,10 +54,6 @@ record EmailImport(BlobAccess blobs, WallClock clock) {
 
     /** When the last server got it. */
     private static Optional<Instant> received(HeaderBlock header) {
-        return header.fields().stream()
-                .filter(field -> field.name().equalsIgnoreCase("Received"))
-                .map(HeaderField::value)
-                .findFirst()
-                .flatMap(value -> SentDate.instant(value.substring(value.lastIndexOf(';') + 1)));
+        return header.value("Received").flatMap(value -> SentDate.instant(value.substring(value.lastIndexOf(';') + 1)));
     }
 }

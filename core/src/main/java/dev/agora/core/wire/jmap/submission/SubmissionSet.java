@@ -115,8 +115,7 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
         if (call.context().isReadOnly(call.account())) {
             throw new MethodError("forbidden", "the right to send from this account has ended");
         }
-        for (String property :
-                List.copyOf(object.propertyStream().map(Map.Entry::getKey).toList())) {
+        for (String property : object.propertyStream().map(Map.Entry::getKey).toList()) {
             // meli always names this one, and takes a refusal for success.
             boolean isAsTheServerSets = property.equals("undoStatus")
                     && object.path(property).asText().equals("final");
