@@ -2,7 +2,6 @@ package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agora.core.admin.AdminClient;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.backup.BackupDirectory;
@@ -80,7 +79,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
     }
 
     private ObjectNode write(PartChannel parts, BackupDirectory directory) throws IOException, AdminException {
-        JsonNode label = valid(parts.require());
+        JsonNode label = NodeOptions.next(parts);
         Map<String, String> words = new TreeMap<>();
         label.properties()
                 .forEach(entry -> words.put(entry.getKey(), entry.getValue().asText()));
@@ -89,8 +88,8 @@ final class BackupCommand extends NodeCommand implements Runnable {
         long lacking = 0;
         Meter meter = Meter.of(environment(), "files", 0);
         try (BackupWriter writer = new BackupWriter(directory, words)) {
-            JsonNode offer = valid(parts.require());
-            for (; !offer.has("result"); offer = valid(parts.require())) {
+            JsonNode offer = NodeOptions.next(parts);
+            for (; !offer.has("result"); offer = NodeOptions.next(parts)) {
                 BackupWriter.Offer file = new BackupWriter.Offer(
                         offer.path("file").asText(),
                         offer.path("octets").asLong(),
@@ -98,7 +97,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
                 boolean isWanted = !writer.has(file);
                 parts.send(NodeOptions.noArguments().put("want", isWanted));
                 if (isWanted) {
-                    JsonNode unusedHead = valid(parts.require());
+                    JsonNode unusedHead = NodeOptions.next(parts);
                     if (!writer.write(file, output -> copy(parts, output, meter))) {
                         lacking++;
                         continue;
@@ -126,13 +125,6 @@ final class BackupCommand extends NodeCommand implements Runnable {
             output.write(chunk, 0, count);
             meter.octets(count);
         }
-    }
-
-    private static JsonNode valid(JsonNode part) throws AdminException {
-        if (part.has("error")) {
-            JsonNode unusedResult = AdminClient.result(part);
-        }
-        return part;
     }
 
     /** {@code agora backup verify}. */

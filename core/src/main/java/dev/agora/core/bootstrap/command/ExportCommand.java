@@ -1,7 +1,6 @@
 package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agora.core.admin.AdminClient;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.files.MailTarget;
@@ -54,10 +53,7 @@ final class ExportCommand extends NodeCommand implements Runnable {
         Path directory = environment().workingDirectory().resolve(mbox.isEmpty() ? maildir : mbox);
         try (PartChannel parts =
                 node.transfer("x:Mail/export", NodeOptions.noArguments().put("address", address))) {
-            JsonNode first = parts.require();
-            if (first.has("error")) {
-                JsonNode unusedResult = AdminClient.result(first);
-            }
+            JsonNode first = NodeOptions.next(parts);
             // The address may be another person's by the next export.
             String account =
                     address.toLowerCase(Locale.ROOT) + (first.has("account") ? " #" + first.path("account") : "");
@@ -91,10 +87,8 @@ final class ExportCommand extends NodeCommand implements Runnable {
     private void write(PartChannel parts, MailTarget target, Meter meter) throws IOException, AdminException {
         byte[] chunk = new byte[CHUNK_BYTES];
         String mailbox = "";
-        for (JsonNode part = parts.require(); !part.has("result"); part = parts.require()) {
-            if (part.has("error")) {
-                JsonNode unusedResult = AdminClient.result(part);
-            } else if (part.has("mailbox")) {
+        for (JsonNode part = NodeOptions.next(parts); !part.has("result"); part = NodeOptions.next(parts)) {
+            if (part.has("mailbox")) {
                 mailbox = part.path("mailbox").asText();
                 switch (target.mailbox(mailbox, part.path("uidValidity").asLong())) {
                     case MailTarget.Place.Open(UidSet uids) -> askForAllBut(uids, parts);

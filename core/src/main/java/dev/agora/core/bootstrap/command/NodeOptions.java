@@ -9,6 +9,7 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
+import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -116,6 +117,12 @@ class NodeOptions {
         } catch (AdminException nobody) {
             throw new CommandFailure(nobody.reason());
         }
+    }
+
+    /** The next part of a transfer. @throws AdminException when the node reports an error instead */
+    static JsonNode next(PartChannel parts) throws IOException, AdminException {
+        JsonNode part = parts.require();
+        return part.has("error") ? AdminClient.result(part) : part;
     }
 
     /** Why something failed, in one line; of a file that cannot be used also how that shows. */
