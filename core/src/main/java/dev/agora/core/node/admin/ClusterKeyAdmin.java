@@ -72,8 +72,8 @@ record ClusterKeyAdmin(
         return Map.of(
                 "x:ClusterKey/get", _ -> list(),
                 "x:ClusterKey/add", this::add,
-                "x:ClusterKey/use", this::use,
-                "x:ClusterKey/remove", this::remove);
+                "x:ClusterKey/use", arguments -> step(arguments, KeyRing::use),
+                "x:ClusterKey/remove", arguments -> step(arguments, KeyRing::remove));
     }
 
     private Keychain keychain() {
@@ -108,14 +108,6 @@ record ClusterKeyAdmin(
         } catch (UnavailableException shutOut) {
             return false; // A front end that lacks the key in use reads nothing until it is given that key.
         }
-    }
-
-    private JsonNode use(JsonNode arguments) throws AdminException {
-        return step(arguments, KeyRing::use);
-    }
-
-    private JsonNode remove(JsonNode arguments) throws AdminException {
-        return step(arguments, KeyRing::remove);
     }
 
     /** Takes a step here; the other nodes follow. Refused when it would cut off a node that {@code except} does not name, unless it is forced. */
