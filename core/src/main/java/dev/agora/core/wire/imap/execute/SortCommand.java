@@ -1,6 +1,5 @@
 package dev.agora.core.wire.imap.execute;
 
-import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mail.index.SortIndex;
 import dev.agora.core.mail.index.ThreadIndex;
 import dev.agora.core.mime.EncodedSummary;
@@ -17,6 +16,7 @@ import dev.agora.core.wire.imap.content.Fingerprints;
 import dev.agora.core.wire.imap.content.SortFields;
 import dev.agora.core.wire.imap.content.Threading;
 import dev.agora.core.wire.imap.encode.MailboxWriter;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** SORT and THREAD (RFC 5256). */
 final class SortCommand {
@@ -63,7 +62,7 @@ final class SortCommand {
     private int[] read(UidSet uids, List<SortKey> keys) {
         SortedRows rows = new SortedRows(client.workspace());
         mailbox.withContents(uids, message -> {
-            keys.forEach(key -> addKey(rows, key, message.row(), message.summary()));
+            keys.forEach(key -> addKey(rows, key, message));
             rows.end(message.row().uid().value());
         });
         int[] order = rows.order();
@@ -102,26 +101,24 @@ final class SortCommand {
         return byUid ? uid.value() : mailbox.view().numberOf(uid);
     }
 
-    private static void addKey(
-            SortedRows rows, SortKey key, MessageRow row, Supplier<Optional<EncodedSummary>> summary) {
+    private static void addKey(SortedRows rows, SortKey key, LazyMessage message) {
+        Instant arrival = message.row().internalDate();
         boolean isReversed = key.reverse();
         switch (key.field()) {
-            case ARRIVAL -> rows.number(row.internalDate().getEpochSecond(), isReversed);
-            case DATE ->
-                rows.number(
-                        SortFields.sent(envelope(summary), row.internalDate()).getEpochSecond(), isReversed);
-            case SIZE -> rows.number(row.octets(), isReversed);
-            case SUBJECT -> rows.text(SortFields.subject(envelope(summary)), isReversed);
+            case ARRIVAL -> rows.number(arrival.getEpochSecond(), isReversed);
+            case DATE -> rows.number(SortFields.sent(envelope(message), arrival).getEpochSecond(), isReversed);
+            case SIZE -> rows.number(message.row().octets(), isReversed);
+            case SUBJECT -> rows.text(SortFields.subject(envelope(message)), isReversed);
             case FROM ->
-                rows.text(SortFields.mailbox(envelope(summary).participants().from()), isReversed);
+                rows.text(SortFields.mailbox(envelope(message).participants().from()), isReversed);
             case TO ->
-                rows.text(SortFields.mailbox(envelope(summary).participants().to()), isReversed);
+                rows.text(SortFields.mailbox(envelope(message).participants().to()), isReversed);
             case CC ->
-                rows.text(SortFields.mailbox(envelope(summary).participants().cc()), isReversed);
+                rows.text(SortFields.mailbox(envelope(message).participants().cc()), isReversed);
         }
     }
 
-    private static Envelope envelope(Supplier<Optional<EncodedSummary>> summary) {
-        return summary.get().orElse(NOTHING).envelope();
+    private static Envelope envelope(LazyMessage message) {
+        return message.summary().get().orElse(NOTHING).envelope();
     }
 }
