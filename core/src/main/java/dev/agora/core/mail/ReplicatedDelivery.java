@@ -29,6 +29,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Deliveries into the replicated store. What is stored for a recipient is the line {@code Return-Path: <sender>}, the line
@@ -185,17 +186,13 @@ public final class ReplicatedDelivery implements DeliveryService {
     }
 
     private static List<WriteResult<Delivered>> answers(CommitOutcome<Applied> outcome, List<Recipient> recipients) {
-        List<WriteResult<Delivered>> results = new ArrayList<>();
-        for (int i = 0; i < recipients.size(); i++) {
-            int index = i;
-            if (outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)
-                    && applied.result() instanceof OperationResult.Delivered delivered) {
-                results.add(answer(recipients.get(index), delivered.recipients().get(index)));
-            } else {
-                results.add(Writes.answer(outcome, _ -> new Delivered(false)));
-            }
+        if (outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)
+                && applied.result() instanceof OperationResult.Delivered(var outcomes)) {
+            return IntStream.range(0, recipients.size())
+                    .mapToObj(index -> answer(recipients.get(index), outcomes.get(index)))
+                    .toList();
         }
-        return results;
+        return all(recipients, Writes.answer(outcome, _ -> new Delivered(false)));
     }
 
     private static WriteResult<Delivered> answer(Recipient recipient, OperationResult.Recipient outcome) {
