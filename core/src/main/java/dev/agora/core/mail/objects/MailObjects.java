@@ -113,26 +113,26 @@ public final class MailObjects {
 
     /** Keeps bytes that a client gave, for an hour unless later uploads need their room, and as long as a message names them. The spool stays the caller's. */
     public WriteResult<BlobId> upload(AccountId account, Spool content) {
-        return whereIsRoom(account, content, () -> switch (bodies.keep(account, content)) {
-            case Bodies.Kept.Failed(String text) -> new WriteResult.Unavailable<>(text);
-            case Bodies.Kept.As(var body, var _) ->
-                Writes.answer(writer.write(new Command.Upload(account, body)), _ -> body.blob());
+        return keep(account, content, kept -> {
+            Command upload = new Command.Upload(account, kept.body());
+            return Writes.answer(writer.write(upload), _ -> kept.body().blob());
         });
     }
 
-    private <T> WriteResult<T> whereIsRoom(AccountId account, Spool content, Supplier<WriteResult<T>> write) {
+    /** Keeps the bytes if the disks and the quota have room for them, and then writes what names them. */
+    private <T> WriteResult<T> keep(AccountId account, Spool content, Function<Bodies.Kept.As, WriteResult<T>> write) {
         return noSpace.get()
                 .<WriteResult<T>>map(reason -> new WriteResult.Refused<>(Reason.NO_SPACE, reason))
                 .or(() -> new EarlyRefusal(store, writer).of(account, content.octets()))
-                .orElseGet(write);
+                .orElseGet(() -> switch (bodies.keep(account, content)) {
+                    case Bodies.Kept.Failed(String text) -> new WriteResult.Unavailable<>(text);
+                    case Bodies.Kept.As kept -> write.apply(kept);
+                });
     }
 
     /** Stores a new message. The spool stays the caller's. */
     public WriteResult<EmailObject> create(AccountId account, Spool message, Placing placing) {
-        return whereIsRoom(account, message, () -> switch (bodies.keep(account, message)) {
-            case Bodies.Kept.Failed(String text) -> new WriteResult.Unavailable<>(text);
-            case Bodies.Kept.As kept -> append(account, kept.message(), placing);
-        });
+        return keep(account, message, kept -> append(account, kept.message(), placing));
     }
 
     private WriteResult<EmailObject> append(AccountId account, NewMessage message, Placing placing) {
