@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A user's vacation response (RFC 8621 §8).
@@ -56,21 +55,15 @@ public record Vacation(
     /** Its bytes. */
     public byte[] encode() {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("isEnabled", isEnabled);
-        put(json, "fromDate", from.map(Instant::toString).orElse(null));
-        put(json, "toDate", to.map(Instant::toString).orElse(null));
-        put(json, "subject", subject.orElse(null));
-        put(json, "textBody", text.orElse(null));
-        put(json, "htmlBody", html.orElse(null));
+        from.ifPresent(date -> json.put("fromDate", date.toString()));
+        to.ifPresent(date -> json.put("toDate", date.toString()));
+        subject.ifPresent(value -> json.put("subject", value));
+        text.ifPresent(value -> json.put("textBody", value));
+        html.ifPresent(value -> json.put("htmlBody", value));
         try {
             return JSON.writeValueAsBytes(json);
         } catch (IOException impossible) {
             throw new UncheckedIOException("a tree can be written", impossible);
-        }
-    }
-
-    private static void put(ObjectNode json, String name, @Nullable String value) {
-        if (value != null) {
-            json.put(name, value);
         }
     }
 

@@ -52,9 +52,7 @@ final class AppendRead {
     /** A literal, a literal8, or the latter in {@code UTF8 ()} (RFC 6855 §4). */
     private static Octets octets(Tokens tokens) throws BadSyntax {
         boolean isWrapped = tokens.skip("UTF8 (");
-        if (tokens.peek() == '~') {
-            tokens.skip('~');
-        }
+        var _ = tokens.skip('~');
         Octets message = tokens.message();
         if (isWrapped) {
             tokens.expect(')');
