@@ -42,16 +42,18 @@ record MailPath(String address, Map<String, String> parameters) {
 
     private static int closing(String text) {
         boolean quoted = false;
+        boolean isEscaped = false;
         for (int at = 1; at < text.length(); at++) {
             char character = text.charAt(at);
-            if (quoted && character == '\\') {
-                at++;
+            if (character < 0x20 || character == 0x7F || (!quoted && character == '<')) {
+                return -1;
+            }
+            if (isEscaped || (quoted && character == '\\')) {
+                isEscaped = !isEscaped;
             } else if (character == '"') {
                 quoted = !quoted;
             } else if (!quoted && character == '>') {
                 return at;
-            } else if (character < 0x20 || character == 0x7F || (!quoted && character == 0x3C)) {
-                return -1;
             }
         }
         return -1;

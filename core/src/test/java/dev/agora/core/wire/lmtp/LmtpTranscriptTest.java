@@ -126,6 +126,15 @@ final class LmtpTranscriptTest {
         assertThat(transcript).contains("555 5.5.4 Parameter X 250 or its value is not supported\r\n221 ");
     }
 
+    /** RFC 5321 §4.1.2: a backslash quotes only printable characters. */
+    @Test
+    void refusesAQuotedLineFeedInAnAddress() throws IOException {
+        String transcript = talk("LHLO me\r\nMAIL FROM:<\"a\\\nb\"@c>\r\nMAIL FROM:<\"a\\\">\\\\\"@c>\r\n"
+                + "RCPT TO:<\"anna+\\\n\"@x>\r\nQUIT\r\n");
+
+        assertThat(transcript).containsSubsequence("501 5.5.4 Syntax: MAIL", "250 2.1.0", "501 5.5.4 Syntax: RCPT");
+    }
+
     @Test
     void notesWhoBroughtEachMessageAndWhen() throws IOException {
         deliverAs("mta.example");
