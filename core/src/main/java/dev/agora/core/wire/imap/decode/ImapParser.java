@@ -173,10 +173,10 @@ public final class ImapParser {
         return new ImapCommand.Id(tag);
     }
 
-    private String idField() throws BadSyntax {
+    private byte[] idField() throws BadSyntax {
         tokens.string();
         tokens.space();
-        return tokens.text();
+        return tokens.astring();
     }
 
     private ImapCommand rename() throws BadSyntax {

@@ -89,6 +89,12 @@ class ImapParserTest {
         assertThat(expected.toString()).doesNotContain("p \"w");
     }
 
+    /** RFC 2971 §4: a value is an nstring, and so has no charset. */
+    @Test
+    void takesAnIdWhoseValueIsNotUtf8() {
+        assertThat(command("ID (\"os\" {4+}\r\nBüro)")).isEqualTo(new ImapCommand.Id("a"));
+    }
+
     @Test
     void readsAuthenticateEnableAndId() {
         assertThat(command("AUTHENTICATE plain AGEAYg=="))
