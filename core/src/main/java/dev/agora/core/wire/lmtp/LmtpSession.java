@@ -96,27 +96,15 @@ final class LmtpSession {
 
     /** The next action, or empty when the input was used up without one. Takes no byte beyond what the action needs. */
     Optional<LmtpAction> next(ByteBuffer input, boolean offersTls) {
-        while (true) {
-            MessageBody open = body;
-            if (isData && open != null) {
-                if (!open.takeData(input)) {
-                    return Optional.empty();
-                }
-                isData = false;
-                return Optional.of(complete(open));
-            }
-            if (chunkLeft > 0) {
-                Optional<LmtpAction> action = chunk(input);
-                if (action.isPresent() || chunkLeft > 0) {
-                    return action;
-                }
-                continue;
-            }
-            if (!line.take(input)) {
-                return Optional.empty();
-            }
-            return Optional.of(guarded(offersTls));
+        MessageBody open = body;
+        if (isData && open != null) {
+            isData = !open.takeData(input);
+            return isData ? Optional.empty() : Optional.of(complete(open));
         }
+        if (chunkLeft > 0) {
+            return chunk(input);
+        }
+        return line.take(input) ? Optional.of(guarded(offersTls)) : Optional.empty();
     }
 
     /** The answer to {@link Resolve}. */

@@ -104,10 +104,7 @@ final class MessageBody {
     }
 
     private void add(byte next) {
-        if (isTooLarge) {
-            return;
-        }
-        if (spool.octets() == limit) {
+        if (isTooLarge || spool.octets() == limit) {
             drop();
             return;
         }
