@@ -20,20 +20,12 @@ final class MailboxRead {
     private static final Set<String> USES =
             Set.of("\\all", "\\archive", "\\drafts", "\\flagged", "\\junk", "\\sent", "\\trash", "\\important");
 
-    private final Tokens tokens;
-
-    private MailboxRead(Tokens tokens) {
-        this.tokens = tokens;
-    }
-
-    static ImapCommand list(String tag, Tokens tokens) throws BadSyntax {
-        return new MailboxRead(tokens).list(tag);
-    }
+    private MailboxRead() {}
 
     static ImapCommand status(String tag, Tokens tokens) throws BadSyntax {
         String mailbox = tokens.mailbox();
         tokens.space();
-        return new ImapCommand.Status(tag, mailbox, new MailboxRead(tokens).statusItems());
+        return new ImapCommand.Status(tag, mailbox, statusItems(tokens));
     }
 
     static ImapCommand select(String tag, boolean readOnly, Tokens tokens) throws BadSyntax {
@@ -113,11 +105,11 @@ final class MailboxRead {
         return "\\" + LinearText.upper(name.substring(0, 1)) + name.substring(1);
     }
 
-    private ImapCommand list(String tag) throws BadSyntax {
+    static ImapCommand list(String tag, Tokens tokens) throws BadSyntax {
         boolean hasSelection = tokens.peek() == '(';
         ListSelection selection = ListSelection.ALL;
         if (hasSelection) {
-            selection = selection();
+            selection = selection(tokens);
             tokens.space();
         }
         String reference = tokens.mailbox();
@@ -134,13 +126,13 @@ final class MailboxRead {
         ListReturn returns = new ListReturn(selection.subscribed(), List.of(), List.of());
         boolean hasReturn = tokens.skip(' ') && tokens.peek() >= 0 && tokens.peek() != ' ';
         if (hasReturn) {
-            returns = returns(returns);
+            returns = returns(returns, tokens);
         }
         boolean extended = hasSelection || hasPatterns || hasReturn;
         return new ImapCommand.ListMailboxes(tag, reference, patterns, extended, selection, returns);
     }
 
-    private ListSelection selection() throws BadSyntax {
+    private static ListSelection selection(Tokens tokens) throws BadSyntax {
         boolean subscribed = false;
         boolean recursive = false;
         boolean special = false;
@@ -159,7 +151,7 @@ final class MailboxRead {
         return new ListSelection(subscribed, recursive, special);
     }
 
-    private ListReturn returns(ListReturn implied) throws BadSyntax {
+    private static ListReturn returns(ListReturn implied, Tokens tokens) throws BadSyntax {
         if (!tokens.word().equals("RETURN")) {
             throw new BadSyntax("Expected RETURN after the patterns");
         }
@@ -172,7 +164,7 @@ final class MailboxRead {
                 case "SUBSCRIBED", "CHILDREN", "SPECIAL-USE" -> {} // Every reply tells of children and special use.
                 case "STATUS" -> {
                     tokens.space();
-                    status.addAll(statusItems());
+                    status.addAll(statusItems(tokens));
                 }
                 case "METADATA" -> {
                     tokens.space();
@@ -185,15 +177,15 @@ final class MailboxRead {
         return new ListReturn(implied.subscribed() || options.contains("SUBSCRIBED"), status, metadata);
     }
 
-    private List<StatusItem> statusItems() throws BadSyntax {
-        List<StatusItem> items = tokens.list(this::statusItem);
+    private static List<StatusItem> statusItems(Tokens tokens) throws BadSyntax {
+        List<StatusItem> items = tokens.list(() -> statusItem(tokens));
         if (items.isEmpty()) {
             throw new BadSyntax("STATUS names no item");
         }
         return items.stream().distinct().toList();
     }
 
-    private StatusItem statusItem() throws BadSyntax {
+    private static StatusItem statusItem(Tokens tokens) throws BadSyntax {
         return Tokens.oneOf(StatusItem.values(), StatusItem::word, tokens.word())
                 .orElseThrow(() -> new BadSyntax("Unknown STATUS item"));
     }

@@ -74,27 +74,26 @@ final class MetadataRead {
     }
 
     static ImapCommand set(String tag, Tokens tokens) throws BadSyntax {
-        MetadataRead read = new MetadataRead(tokens);
         String mailbox = tokens.mailbox();
         tokens.space();
         Map<String, Optional<byte[]>> entries = new LinkedHashMap<>();
         var _ = tokens.list(() -> {
             String name = entry(tokens);
             tokens.space();
-            entries.put(name, read.value());
+            entries.put(name, value(tokens));
             return name;
         });
-        read.requireFew(entries.size());
+        requireFew(entries.size());
         return new ImapCommand.SetMetadata(tag, mailbox, entries);
     }
 
-    private void requireFew(int entries) throws BadSyntax {
+    private static void requireFew(int entries) throws BadSyntax {
         if (entries == 0 || entries > MOST_ENTRIES) {
             throw new BadSyntax("Metadata takes 1 to " + MOST_ENTRIES + " entries at once");
         }
     }
 
-    private Optional<byte[]> value() throws BadSyntax {
+    private static Optional<byte[]> value(Tokens tokens) throws BadSyntax {
         if (tokens.skip("NIL")) {
             return Optional.empty();
         }
