@@ -14,7 +14,6 @@ import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.Results;
 import dev.agora.core.wire.jmap.call.SetMethod;
 import dev.agora.core.wire.jmap.email.BlobAccess;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -79,10 +78,11 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
         try (Spool content = context.mail().spool()) {
             for (JsonNode source : sources) {
                 context.takeTurn();
-                append(content, account, source, context);
-                if (content.octets() > mostOctets) {
+                Slice bytes = bytes(account, source, context);
+                if (content.octets() + bytes.size() > mostOctets) {
                     throw new MethodError("tooLarge", "a blob has at most " + mostOctets + " octets");
                 }
+                content.write(bytes);
             }
             long octets = content.octets();
             BlobId id = Results.require(context.mail().upload(account, content));
@@ -93,7 +93,7 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
         }
     }
 
-    private void append(Spool content, AccountId account, JsonNode source, CallContext context) {
+    private Slice bytes(AccountId account, JsonNode source, CallContext context) {
         if (Stream.of("data:asText", "data:asBase64", "blobId")
                         .filter(source::hasNonNull)
                         .count()
@@ -101,24 +101,24 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
             throw MethodError.invalidProperties("a source is either text, Base64 or a blob", "data");
         }
         if (source.path("data:asText").isTextual()) {
-            write(content, source.get("data:asText").textValue().getBytes(StandardCharsets.UTF_8));
-        } else if (source.path("data:asBase64").isTextual()) {
+            return Slice.of(source.get("data:asText").textValue().getBytes(StandardCharsets.UTF_8));
+        }
+        if (source.path("data:asBase64").isTextual()) {
             try {
-                write(
-                        content,
+                return Slice.of(
                         Base64.getDecoder().decode(source.get("data:asBase64").textValue()));
             } catch (IllegalArgumentException malformed) {
                 throw MethodError.invalidProperties("data:asBase64 is no Base64: " + malformed.getMessage(), "data");
             }
-        } else if (source.path("blobId").isTextual()) {
-            String id = context.id(source.get("blobId").textValue());
-            Slice whole = blobs.openIntact(account, id)
-                    .orElseThrow(() -> new MethodError("blobNotFound", "there is no blob " + id)
-                            .with("notFound", Json.array().add(id)));
-            copy(range(whole, source), content);
-        } else {
+        }
+        if (!source.path("blobId").isTextual()) {
             throw MethodError.invalidProperties("a source has data:asText, data:asBase64 or blobId", "data");
         }
+        String id = context.id(source.get("blobId").textValue());
+        Slice whole = blobs.openIntact(account, id)
+                .orElseThrow(() -> new MethodError("blobNotFound", "there is no blob " + id)
+                        .with("notFound", Json.array().add(id)));
+        return range(whole, source);
     }
 
     private static Slice range(Slice whole, JsonNode source) {
@@ -128,16 +128,5 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
             throw MethodError.invalidProperties("the blob has " + whole.size() + " octets, not that range", "data");
         }
         return whole.range(offset, length);
-    }
-
-    private void copy(Slice bytes, Spool content) {
-        if (content.octets() + bytes.size() > mostOctets) {
-            throw new MethodError("tooLarge", "a blob has at most " + mostOctets + " octets");
-        }
-        content.write(bytes);
-    }
-
-    private static void write(Spool content, byte[] bytes) {
-        content.write(ByteBuffer.wrap(bytes), bytes.length);
     }
 }
