@@ -122,11 +122,16 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
     }
 
     private static Slice range(Slice whole, JsonNode source) {
-        long offset = source.path("offset").asLong(0);
-        long length = source.hasNonNull("length") ? source.get("length").asLong() : whole.size() - offset;
+        long offset = source.hasNonNull("offset") ? number(source.get("offset")) : 0;
+        long length = source.hasNonNull("length") ? number(source.get("length")) : whole.size() - offset;
         if (offset < 0 || length < 0 || length > whole.size() - offset) {
             throw MethodError.invalidProperties("the blob has " + whole.size() + " octets, not that range", "data");
         }
         return whole.range(offset, length);
+    }
+
+    /** Returns -1 for a value that is no whole number, or does not fit a long. */
+    private static long number(JsonNode value) {
+        return value.isIntegralNumber() && value.canConvertToLong() ? value.longValue() : -1;
     }
 }
