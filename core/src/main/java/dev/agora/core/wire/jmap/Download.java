@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /** Sends a blob, or a range of it (RFC 8620 §6.2, RFC 9110 §14). Browsers save it, run nothing in it, and let no other page embed it. Pure but for the exchange. */
 final class Download {
     private static final int PIECE = 64 * 1024;
-    private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{0,18})-([0-9]{0,18})");
+    private static final Pattern RANGE = Pattern.compile("bytes=(?!-$)([0-9]{0,18})-([0-9]{0,18})");
 
     /** Names that need no encoding, which older programs understand better without one. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9._-]+");
@@ -43,19 +43,22 @@ final class Download {
                 "Accept-Ranges",
                 "bytes")));
         Matcher range = RANGE.matcher(exchange.request().field("Range").orElse(""));
-        boolean isRange =
-                range.matches() && !(range.group(1).isEmpty() && range.group(2).isEmpty());
+        // RFC 9110 §14.2: only GET has ranges. §13.1.5: a download has no validator, so If-Range never matches.
+        boolean isRange = range.matches()
+                && exchange.request().method().equals("GET")
+                && exchange.request().field("If-Range").isEmpty();
         if (!isRange) {
             exchange.begin(200, fields, OptionalLong.of(blob.size()));
             write(exchange, blob);
             return;
         }
         long size = blob.size();
-        long last = range.group(2).isEmpty() ? size - 1 : Math.min(size - 1, Long.parseLong(range.group(2)));
         long first = range.group(1).isEmpty()
                 ? Math.max(0, size - Long.parseLong(range.group(2)))
                 : Long.parseLong(range.group(1));
-        long end = range.group(1).isEmpty() ? size - 1 : last;
+        long end = range.group(1).isEmpty() || range.group(2).isEmpty()
+                ? size - 1
+                : Math.min(size - 1, Long.parseLong(range.group(2)));
         if (first > end) {
             fields.put("Content-Range", "bytes */" + size);
             exchange.send(416, fields, new byte[0]);

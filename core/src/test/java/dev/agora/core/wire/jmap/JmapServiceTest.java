@@ -235,6 +235,22 @@ final class JmapServiceTest extends OnJmapNode {
         assertThat(none.statusCode()).isEqualTo(416);
     }
 
+    /** RFC 9110 §14.2 and §13.1.5: only GET has ranges, and no validator matches a download, which has none. */
+    @ParameterizedTest
+    @CsvSource({"HEAD, Accept", "GET, If-Range"})
+    void ignoresARangeThatDoesNotApply(String method, String field) throws IOException {
+        String blob = Json.read(upload("0123456789").body()).path("blobId").asText();
+        var request = node.request("/jmap/download/a1/" + blob + "/x")
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .header("Range", "bytes=2-4")
+                .header(field, "\"other\"");
+
+        HttpResponse<String> answer = node.send(request, BodyHandlers.ofString());
+
+        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(answer.headers().firstValue("Content-Length")).contains("10");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "/jmap/download/a2/b1/x, 404",
