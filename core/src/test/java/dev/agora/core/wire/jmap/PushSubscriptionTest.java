@@ -141,6 +141,18 @@ final class PushSubscriptionTest {
                 .hasSize(1);
     }
 
+    /** RFC 8291 §7: nothing can be encrypted for such a key, so the verification would never come. */
+    @Test
+    void refusesAKeyThatIsNoPointOfTheCurve() throws IOException {
+        String keys = "{'p256dh':'B" + "A".repeat(86) + "','auth':'" + "A".repeat(22) + "'}";
+
+        JsonNode made = node.call(
+                "PushSubscription/set",
+                "{'create':{'p':{'deviceClientId':'phone','url':'" + receiver.url() + "','keys':" + keys + "}}}");
+
+        assertThat(made.at("/notCreated/p/properties/0").asText()).isEqualTo("keys");
+    }
+
     @Test
     void givesThePlacesOfARevokedPasswordToTheNewOne() throws IOException {
         Subscription other = new Subscription(

@@ -44,7 +44,6 @@ import java.util.Set;
 /** {@code PushSubscription/get} and {@code set}. They are about the user, not an account, so they neither take nor give an account's id or a state. */
 public final class PushMethods {
     private static final Duration LONGEST = ObjectKind.LIFE;
-    private static final int POINT_BYTES = 65;
     private static final int LONGEST_HOST = 253;
 
     private static final int LONGEST_URL = 64 * 1024;
@@ -243,15 +242,17 @@ public final class PushMethods {
         String key = keys.path("p256dh").asText();
         String secret = keys.path("auth").asText();
         try {
-            boolean isWhole = Base64.getUrlDecoder().decode(key).length == POINT_BYTES
-                    && Base64.getUrlDecoder().decode(secret).length == WebPushCipher.SECRET_BYTES;
-            if (isWhole) {
-                return Optional.of(new Subscription.Keys(key, secret));
-            }
-        } catch (IllegalArgumentException noBase64) {
-            throw MethodError.invalidProperties("the keys must be URL-safe Base64: " + noBase64.getMessage(), KEYS);
+            // Only the cipher knows whether the key is a point of its curve (RFC 8291 §7).
+            var _ = WebPushCipher.encrypt(
+                    new byte[0],
+                    Base64.getUrlDecoder().decode(key),
+                    Base64.getUrlDecoder().decode(secret),
+                    new byte[WebPushCipher.SECRET_BYTES]);
+            return Optional.of(new Subscription.Keys(key, secret));
+        } catch (IllegalArgumentException unusable) {
+            throw MethodError.invalidProperties(
+                    "p256dh is an uncompressed point of P-256 and auth has 16 octets, both in URL-safe Base64", KEYS);
         }
-        throw MethodError.invalidProperties("p256dh has " + POINT_BYTES + " octets, auth has 16", KEYS);
     }
 
     private Instant expires(JsonNode wish) {
