@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
@@ -179,18 +180,23 @@ public final class Json {
 
     /** The moment of a Date or UTCDate; empty when it is none. */
     public static Optional<Instant> date(JsonNode value) {
-        return dateTime(value).map(OffsetDateTime::toInstant);
+        return dateTime(value)
+                .filter(date -> hasFourDigits(date.withOffsetSameInstant(ZoneOffset.UTC)))
+                .map(OffsetDateTime::toInstant);
     }
 
     /** The same with its zone. */
     public static Optional<OffsetDateTime> dateTime(JsonNode value) {
         try {
             return value.isTextual()
-                    ? Optional.of(OffsetDateTime.parse(value.textValue()))
-                            .filter(date -> date.getYear() >= 0 && date.getYear() <= LAST_YEAR)
+                    ? Optional.of(OffsetDateTime.parse(value.textValue())).filter(Json::hasFourDigits)
                     : Optional.empty();
         } catch (DateTimeParseException none) {
             return Optional.empty();
         }
+    }
+
+    private static boolean hasFourDigits(OffsetDateTime date) {
+        return date.getYear() >= 0 && date.getYear() <= LAST_YEAR;
     }
 }
