@@ -96,6 +96,17 @@ final class OddMailTest extends OnJmapNode {
                 .isEqualTo("{\"value\":\"\u20ac\u20ac\",\"isEncodingProblem\":false,\"isTruncated\":true}");
     }
 
+    /** RFC 7493 §2.1. CESU-8 can write half a surrogate pair. */
+    @Test
+    void leavesNoHalfCharacterInASnippet() throws IOException {
+        node.append("Content-Type: text/plain; charset=cesu-8\r\nContent-Transfer-Encoding: quoted-printable\r\n"
+                + "\r\n=ED=A0=80 harbour");
+
+        JsonNode snippets = node.call("SearchSnippet/get", "{'emailIds': ['e1'], 'filter': {'body': 'harbour'}}");
+
+        assertThat(snippets.at("/list/0/preview").asText()).isEqualTo("? <mark>harbour</mark>");
+    }
+
     private void store(String added, String message, String summarized) {
         Body body = new Body.Inline(BlobId.of(new byte[BlobId.BYTES]), utf8(message));
         byte[] summary = Summary.of(MessageBytes.of(utf8(summarized))).encode();

@@ -8,7 +8,6 @@ import dev.agora.core.mime.PartText;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.mime.Utf7;
 import dev.agora.core.wire.jmap.call.Json;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -50,7 +49,7 @@ final class BodyValue {
         int limit = (int) (most > 0 ? Math.min(most, MOST_OCTETS) : MOST_OCTETS);
         String cut = cut(text, limit, part.type().subtype().equalsIgnoreCase("HTML"));
         return Json.object()
-                .put("value", cut)
+                .put("value", Json.whole(cut))
                 .put("isEncodingProblem", decoded.isEmpty() || isWithheld || !isClean(octets, charset, isWhole))
                 .put("isTruncated", cut.length() < text.length() || !isWhole);
     }
@@ -75,7 +74,6 @@ final class BodyValue {
             }
             at += Character.charCount(letter);
         }
-        // Some charsets decode to halves of characters, which JSON cannot have.
-        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+        return text;
     }
 }

@@ -86,7 +86,7 @@ final class SnippetGet {
                 .map(root -> Turns.whole(() -> MessageText.body(root)))
                 .orElse("");
         workspace.take(OCTETS_OF_TEXT * body.length());
-        Optional<String> snippet = Snippet.around(body, wanted);
+        Optional<String> snippet = Snippet.around(body, wanted).map(Json::whole);
         workspace.release(OCTETS_OF_TEXT * body.length());
         return snippet;
     }

@@ -99,9 +99,7 @@ public enum HeaderForm {
 
     /** Decoded text in NFC, without blanks around it. */
     public static String normalized(String decoded) {
-        // Some charsets decode to halves of characters.
-        String whole = new String(decoded.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-        return LinearText.composed(whole).strip();
+        return LinearText.composed(Json.whole(decoded)).strip();
     }
 
     /** Ids or URLs that have a character for each octet; JSON null when there are none. */

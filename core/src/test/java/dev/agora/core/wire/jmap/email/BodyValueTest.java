@@ -21,6 +21,16 @@ final class BodyValueTest {
         assertThat(body.path("isTruncated").asBoolean()).isTrue();
     }
 
+    /** RFC 7493 §2.1. CESU-8 can write half a surrogate pair. */
+    @Test
+    void leavesNoHalfCharacterInACutText() {
+        String message = "Content-Type: text/plain; charset=cesu-8\r\n\r\n\u00ed\u00a0\u0080 and more";
+
+        JsonNode body = BodyValue.of(MimePart.of(MessageBytes.of(message.getBytes(StandardCharsets.ISO_8859_1))), 6);
+
+        assertThat(body.path("value").asText()).startsWith("? a").hasSizeLessThanOrEqualTo(6);
+    }
+
     /** RFC 8621 §9.1: UTF-7 can hide markup from a filter. */
     @ParameterizedTest
     @CsvSource({"plain, <b>ä, false", "html, +ADw-b+AD4A5A-, true"})
