@@ -75,16 +75,11 @@ public record GetMethod(Set<String> properties, Reader reader) implements JmapMe
         ArrayNode list = response.putArray("list");
         for (ObjectNode object : found) {
             if (ids.isEmpty() || missing.remove(object.path("id").asText())) {
-                wanted.ifPresent(names -> object.retain(with("id", names)));
+                wanted.ifPresent(names -> object.properties()
+                        .removeIf(property -> !property.getKey().equals("id") && !names.contains(property.getKey())));
                 list.add(object);
             }
         }
         response.set("notFound", Json.array(missing, id -> id));
-    }
-
-    private static Set<String> with(String first, List<String> names) {
-        Set<String> all = new LinkedHashSet<>(names);
-        all.add(first);
-        return all;
     }
 }

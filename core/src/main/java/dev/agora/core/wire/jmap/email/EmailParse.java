@@ -33,7 +33,8 @@ record EmailParse(BlobAccess blobs) {
                 continue;
             }
             context.hold(found.get().size());
-            EmailContent content = new EmailContent(id, Optional.empty(), () -> bytes(found.get()));
+            EmailContent content = new EmailContent(
+                    id, Optional.empty(), () -> MessageBytes.of(found.get().toByteArray()));
             if (content.fields().isEmpty()) {
                 notParsable.add(id);
                 continue;
@@ -57,9 +58,5 @@ record EmailParse(BlobAccess blobs) {
         response.set("notParsable", notParsable.isEmpty() ? null : notParsable);
         response.set("notFound", notFound.isEmpty() ? null : notFound);
         return response;
-    }
-
-    private static MessageBytes bytes(Slice slice) {
-        return MessageBytes.of(slice.toByteArray());
     }
 }

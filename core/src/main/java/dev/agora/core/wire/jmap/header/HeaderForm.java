@@ -115,7 +115,7 @@ public enum HeaderForm {
                 .orElse(NullNode.instance);
     }
 
-    /** EmailAddress objects; JSON null when there are none. */
+    /** A list of EmailAddress objects, without the marks of groups. */
     public static JsonNode addresses(List<Address> addresses) {
         ArrayNode list = Json.array();
         addresses.stream()
