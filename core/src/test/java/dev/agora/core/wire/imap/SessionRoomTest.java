@@ -181,6 +181,17 @@ final class SessionRoomTest {
         assertThat(kept.taken()).isZero();
     }
 
+    /** RFC 9051 §6.4.4.1: a command behind the search must not act on the result of an earlier one. */
+    @Test
+    void forgetsTheSavedResultWhenASearchHasNoRoom() throws IOException {
+        node.fill(new AccountId(1), 1, _ -> "\r\n" + "some words\r\n".repeat(30_000));
+
+        String transcript = talk("b SELECT INBOX\r\nc SEARCH RETURN (SAVE) ALL\r\n"
+                + "d SEARCH RETURN (SAVE) OR BODY ! BODY ?\r\ne STORE $ +FLAGS (\\Deleted)\r\n");
+
+        assertThat(transcript).containsSubsequence("d NO [LIMIT]", "e OK").doesNotContain("* 1 FETCH");
+    }
+
     @Test
     void keepsNoLongNameOfAStranger() throws IOException {
         try (Socket socket = connect()) {

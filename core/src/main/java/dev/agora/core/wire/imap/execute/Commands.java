@@ -81,6 +81,7 @@ public final class Commands {
         try {
             perform(command);
         } catch (NoRoomException full) {
+            lose(stakeOf(command));
             client.out.tagged(command.tag(), "NO [LIMIT] " + full.getMessage());
         }
     }
@@ -105,9 +106,8 @@ public final class Commands {
                 if (isLoggedIn(command.tag()) && hasSelected(command.tag())) {
                     if (isReadyFor(mailbox)) {
                         ofMailbox(mailbox);
-                    } else if (mailbox instanceof ImapCommand.Search search
-                            && search.returns().contains(SearchReturn.SAVE)) {
-                        lose(Stake.SAVED_RESULT);
+                    } else {
+                        lose(stakeOf(mailbox));
                     }
                 }
             }
@@ -135,6 +135,12 @@ public final class Commands {
                 ? Optional.of(change.set())
                 : command instanceof ImapCommand.Expunge expunge ? expunge.uids() : Optional.empty();
         return uids.filter(client.selected()::mayLackSomeOf).isPresent();
+    }
+
+    private static Stake stakeOf(ImapCommand command) {
+        return command instanceof ImapCommand.Search search && search.returns().contains(SearchReturn.SAVE)
+                ? Stake.SAVED_RESULT
+                : Stake.NOTHING;
     }
 
     private void lose(Stake stake) {
