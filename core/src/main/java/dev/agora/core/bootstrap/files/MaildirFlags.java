@@ -19,8 +19,11 @@ final class MaildirFlags {
     private static final String FILE = "dovecot-keywords";
     private static final String BYTE_ORDER_MARK = "^\\xEF\\xBB\\xBF";
     private static final int LETTERS = 26;
-    /** Windows allows no colon: mail programs write {@code ;} or {@code !} for it, and programs that copy files one of the others. */
-    private static final Pattern INFO = Pattern.compile(".+(?:[:;!\\uF022\\uF03A]|%3A|_(?=2,[A-Za-z]*$))2,(.*)");
+    /**
+     * Windows allows no colon: mail programs write {@code ;} or {@code !} for it, and programs that copy files one of the others. The flags end at a comma,
+     * as in Dovecot, or at a suffix such as {@code .gz}.
+     */
+    private static final Pattern INFO = Pattern.compile(".+(?:[:;!\\uF022\\uF03A]|%3A|_(?=2,[A-Za-z]*$))2,([^,.]*).*");
 
     private static final Map<Character, String> CAPITALS = new TreeMap<>(Map.of(
             'D', "\\Draft", 'F', "\\Flagged", 'P', "$Forwarded", 'R', "\\Answered", 'S', "\\Seen", 'T', "\\Deleted"));

@@ -223,6 +223,15 @@ class MailSourceTest {
         assertThat(MaildirFlags.none().of("1.mail_2,S=12")).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1:2,F.gz", "1:2,F.eml", "1:2,F,S=5"})
+    void takesNoFlagsFromWhatFollowsThemInAName(String name) throws IOException {
+        put("M/cur/" + name, "A: b");
+        put("M/dovecot-keywords", "4 Work\n6 Junk\n");
+
+        assertThat(maildir()).containsExactly("[INBOX] [\\Flagged] 1970-01-01T00:00:01Z A: b");
+    }
+
     @Test
     void unpacksGzipAndTellsOfEachFileThatIsNoMail() throws IOException {
         put("M/cur/1,S=5,W=6!2,S", gzip("A: b\n"));
