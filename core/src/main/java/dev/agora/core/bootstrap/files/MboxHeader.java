@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -46,14 +47,18 @@ final class MboxHeader {
     /** Reads it; a character for each octet. */
     MboxHeader(String text) {
         Set<String> ofFile = OF_PROGRAMS;
-        if (EXPORTED.matcher(text).lookingAt()) {
+        int exportEnd = 0;
+        Matcher exported = EXPORTED.matcher(text);
+        if (exported.lookingAt()) {
             ofFile = OF_EXPORT;
+            exportEnd = exported.end();
         } else if (OF_GMAIL.contains(name(text))) {
             ofFile = OF_GMAIL;
         }
         int at = 0;
         while (at < text.length()) {
-            int end = endOfField(text, at);
+            // An export folds no field, so an indented line behind its fields is the message's own.
+            int end = at < exportEnd ? text.indexOf('\n', at) + 1 : endOfField(text, at);
             String field = text.substring(at, end);
             String name = name(field);
             String value = field.substring(field.indexOf(':') + 1);

@@ -109,6 +109,12 @@ class MailSourceTest {
     }
 
     @Test
+    void keepsTheIndentedFirstLineOfAnExportedMessage() throws IOException {
+        assertThat(mbox(FROM + MboxHeader.lines(List.of()) + " some words\nA: b\n"))
+                .containsExactly("[INBOX]" + DATED + " some words\r\nA: b\r\n");
+    }
+
+    @Test
     void readsLinesLongerThanAnyBufferAndBothLineEnds() throws IOException {
         String line = "x".repeat(200_000);
         String from = "From a@b Thu Jan  1 10:00:00 2026";
