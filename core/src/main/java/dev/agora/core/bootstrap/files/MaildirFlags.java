@@ -10,9 +10,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Flags in a Maildir's file names: capitals for those that all know, {@code a} to {@code z} for the folder's keywords in {@code dovecot-keywords}. */
 final class MaildirFlags {
@@ -25,8 +27,8 @@ final class MaildirFlags {
      */
     private static final Pattern INFO = Pattern.compile(".+(?:[:;!\\uF022\\uF03A]|%3A|_(?=2,[A-Za-z]*$))2,([^,.]*).*");
 
-    private static final Map<Character, String> CAPITALS = new TreeMap<>(Map.of(
-            'D', "\\Draft", 'F', "\\Flagged", 'P', "$Forwarded", 'R', "\\Answered", 'S', "\\Seen", 'T', "\\Deleted"));
+    private static final Map<Character, String> CAPITALS = Map.of(
+            'D', "\\Draft", 'F', "\\Flagged", 'P', "$Forwarded", 'R', "\\Answered", 'S', "\\Seen", 'T', "\\Deleted");
 
     private final List<String> keywords;
     private boolean hasNewKeywords;
@@ -108,21 +110,15 @@ final class MaildirFlags {
 
     /** The letters for flags, in order; {@code lost} gets keywords for which there is no letter left. */
     String letters(Collection<String> flags, Collection<String> lost) {
-        StringBuilder letters = new StringBuilder();
-        CAPITALS.forEach((letter, flag) -> {
-            if (flags.stream().anyMatch(flag::equalsIgnoreCase)) {
-                letters.append(letter);
-            }
-        });
-        int capitals = letters.length();
+        SortedSet<Character> letters = new TreeSet<>();
         for (String flag : flags) {
-            if (CAPITALS.values().stream().noneMatch(flag::equalsIgnoreCase)) {
-                number(flag).ifPresentOrElse(number -> letters.append((char) ('a' + number)), () -> lost.add(flag));
-            }
+            CAPITALS.keySet().stream()
+                    .filter(capital -> flag.equalsIgnoreCase(CAPITALS.get(capital)))
+                    .findFirst()
+                    .or(() -> number(flag).map(number -> (char) ('a' + number)))
+                    .ifPresentOrElse(letters::add, () -> lost.add(flag));
         }
-        char[] own = letters.substring(capitals).toCharArray();
-        java.util.Arrays.sort(own);
-        return letters.substring(0, capitals) + new String(own);
+        return letters.stream().map(String::valueOf).collect(Collectors.joining());
     }
 
     private Optional<Integer> number(String keyword) {

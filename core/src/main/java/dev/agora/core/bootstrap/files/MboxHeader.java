@@ -2,6 +2,7 @@ package dev.agora.core.bootstrap.files;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -159,14 +160,11 @@ final class MboxHeader {
     }
 
     /** The lines by which a file keeps flags; they stand before the message's own header. */
-    static String lines(java.util.Collection<String> flags) {
-        StringBuilder states = new StringBuilder();
-        Map.of("\\Answered", 'A', "\\Deleted", 'D', "\\Flagged", 'F', "\\Draft", 'T')
-                .forEach((flag, letter) -> {
-                    if (flags.contains(flag)) {
-                        states.append(letter.charValue());
-                    }
-                });
+    static String lines(Collection<String> flags) {
+        String states = (flags.contains("\\Answered") ? "A" : "")
+                + (flags.contains("\\Deleted") ? "D" : "")
+                + (flags.contains("\\Flagged") ? "F" : "")
+                + (flags.contains("\\Draft") ? "T" : "");
         List<String> keywords =
                 flags.stream().filter(flag -> !flag.startsWith("\\")).toList();
         return "Status: " + (flags.contains("\\Seen") ? "RO" : "O") + "\nX-Status: " + states + "\nX-Keywords: "
