@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -39,7 +40,7 @@ final class Appends implements AutoCloseable {
 
     private final MessageImport.Target target;
     private final Progress progress;
-    private final Map<Place, Batch> waiting = new LinkedHashMap<>();
+    private final SequencedMap<Place, Batch> waiting = new LinkedHashMap<>();
     /** The end of the last operation that is under way for each place. */
     private final Map<Place, CompletableFuture<Void>> lastEnds = new ConcurrentHashMap<>();
 
@@ -97,11 +98,7 @@ final class Appends implements AutoCloseable {
     }
 
     private void beginOldest() throws IOException {
-        Place oldest = waiting.keySet().iterator().next();
-        Batch batch = waiting.remove(oldest);
-        if (batch != null) {
-            begin(batch);
-        }
+        begin(waiting.pollFirstEntry().getValue());
     }
 
     private void begin(Batch batch) throws IOException {

@@ -204,7 +204,7 @@ public final class DirectoryImport {
             }
         }
         for (BlockChange block : store.read(reads -> reads.blocks())) {
-            var _ = write(new Command.ChangeBlock(block));
+            var _ = Appends.write(cluster.writer(), new Command.ChangeBlock(block));
         }
     }
 
@@ -337,7 +337,8 @@ public final class DirectoryImport {
         if (cluster.store().read(reads -> reads.account(account.address())).isEmpty()) {
             mark.begin();
         }
-        OperationResult made = write(new Command.CreateAccount(account.address(), account.passwordHash()));
+        OperationResult made =
+                Appends.write(cluster.writer(), new Command.CreateAccount(account.address(), account.passwordHash()));
         if (made instanceof OperationResult.AccountChanged changed) {
             accounts.increment();
             mark.creation().finish(changed.account());
@@ -488,9 +489,5 @@ public final class DirectoryImport {
         // The majority that had the file need not be the one that had the entry.
         Optional<LargeBlob> lacking = origin.store.read(reads -> reads.largeBlob(blob));
         return lacking.isPresent() ? cluster.bodies().takeFromCluster(lacking.get()) : Optional.empty();
-    }
-
-    private OperationResult write(Command command) throws IOException {
-        return Appends.write(cluster.writer(), command);
     }
 }
