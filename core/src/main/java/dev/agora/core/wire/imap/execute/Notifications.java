@@ -20,7 +20,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -47,8 +47,8 @@ final class Notifications {
     private Map<MailboxId, MailboxInfo> known;
     private Position metadata;
 
-    /** The mailboxes of {@link #known} by name. */
-    private NavigableMap<String, MailboxInfo> named = new TreeMap<>();
+    /** The names of the mailboxes in {@link #known}. */
+    private final NavigableSet<String> names = new TreeSet<>();
 
     /**
      * A write of the client.
@@ -163,8 +163,8 @@ final class Notifications {
     private void tell(Overview now) {
         Map<MailboxId, MailboxInfo> before = known;
         known = byId(now);
-        named = new TreeMap<>();
-        now.mailboxes().forEach(info -> named.put(info.name(), info));
+        names.clear();
+        now.mailboxes().forEach(info -> names.add(info.name()));
         TreeSet<String> parents = new TreeSet<>();
         // A client that hears that a name is gone must hear of its successor, even if it made that itself.
         Set<String> gone = new HashSet<>();
@@ -209,8 +209,7 @@ final class Notifications {
     }
 
     private List<String> attributes(MailboxInfo info) {
-        List<String> attributes =
-                ListCommand.attributes(info, ListCommand.hasBelow(named.navigableKeySet(), info.name()));
+        List<String> attributes = ListCommand.attributes(info, ListCommand.hasBelow(names, info.name()));
         if (info.isSubscribed()) {
             attributes.add("\\Subscribed");
         }
