@@ -24,8 +24,8 @@ final class SearchCommand {
     void search(ImapCommand.Search search) {
         WantedMatches wanted = WantedMatches.of(search);
         Optional<UidSet> found = messages.find(search.tag(), search.key(), wanted);
-        UidSet named = found.map(all -> all.isEmpty() || wanted.areAll() ? all : named(search, all))
-                .orElse(UidSet.EMPTY);
+        UidSet named =
+                found.map(all -> wanted.areAll() ? all : named(search, all)).orElse(UidSet.EMPTY);
         if (search.returns().contains(SearchReturn.SAVE)) {
             mailbox.save(named);
         }
@@ -48,12 +48,8 @@ final class SearchCommand {
     /** The matches that a reply names when it names only some. They alone are saved, and count for its MODSEQ (RFC 7162 §3.1.10). */
     private static UidSet named(ImapCommand.Search search, UidSet found) {
         UidSet some = search.page().map(page -> page.of(found)).orElse(UidSet.EMPTY);
-        return some.or(ends(found, search.returns()));
-    }
-
-    private static UidSet ends(UidSet found, Set<SearchReturn> returns) {
-        UidSet first = returns.contains(SearchReturn.MIN) ? UidSet.of(found.first()) : UidSet.EMPTY;
-        UidSet last = returns.contains(SearchReturn.MAX) ? UidSet.of(found.last()) : UidSet.EMPTY;
-        return first.or(last);
+        UidSet first = search.returns().contains(SearchReturn.MIN) ? found.first(1) : UidSet.EMPTY;
+        UidSet last = search.returns().contains(SearchReturn.MAX) ? found.last(1) : UidSet.EMPTY;
+        return some.or(first).or(last);
     }
 }
