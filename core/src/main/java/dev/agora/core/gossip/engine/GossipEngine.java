@@ -21,6 +21,8 @@ public final class GossipEngine {
 
     private static final int FAREWELLS = 2;
     private static final int SEEDS_EVERY_HEARTBEATS = 10;
+    /** No tick is left out for so long after the view has changed. While mail comes in it changes each heartbeat, so a pause of this node then shows in full. */
+    private static final int ALERT_HEARTBEATS = 3;
 
     private final GossipConfig config;
     private final RandomSource random;
@@ -42,6 +44,7 @@ public final class GossipEngine {
     private long nextHeartbeatNanos;
     private long nextSyncNanos;
     private long tickDueNanos;
+    private long changedNanos;
     private boolean isResting;
     private long replayed;
     private long strangersRefused;
@@ -83,6 +86,7 @@ public final class GossipEngine {
         this.nextHeartbeatNanos = nowNanos;
         this.nextSyncNanos = nowNanos + config.syncNanos();
         this.tickDueNanos = nowNanos;
+        this.changedNanos = nowNanos;
         rumours.spread(self.fact(), true, 1);
     }
 
@@ -112,9 +116,13 @@ public final class GossipEngine {
                 case GossipEvent.Remove remove -> table.remove(remove.id(), nowNanos);
             }
             prober.tellUrgent();
-            planTick(event instanceof GossipEvent.Tick, nowNanos);
         }
-        return outbox.drain();
+        Effects effects = outbox.drain();
+        if (!effects.changes().isEmpty()) {
+            changedNanos = nowNanos;
+        }
+        planTick(event instanceof GossipEvent.Tick, nowNanos);
+        return effects;
     }
 
     /** When the driver must give the next {@link GossipEvent.Tick}, by its ticker. Any step may bring that forward; an earlier tick does no harm. */
@@ -170,7 +178,9 @@ public final class GossipEngine {
 
     /** The time until a tick has something to do, and the slack. At most half a heartbeat, so that a pause of this node shows. */
     private long untilNeededNanos(long nowNanos) {
-        if (watches.hasDoubts() || table.hasSuspects() || refutation.isTesting() || !reconciliation.isQuiet()) {
+        boolean isAlert = nowNanos - changedNanos < ALERT_HEARTBEATS * config.heartbeatNanos();
+        boolean hasDoubts = watches.hasDoubts() || table.hasSuspects() || refutation.isTesting();
+        if (isAlert || hasDoubts || !reconciliation.isQuiet()) {
             return config.slackNanos();
         }
         long untilRound = Math.min(nextHeartbeatNanos - nowNanos, nextSyncNanos - nowNanos);

@@ -2,6 +2,7 @@ package dev.agora.core.gossip.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.agora.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,19 @@ class RestSimTest {
         network.run(100);
 
         assertThat(network.ticks / 3 / 100.0).as("ticks a heartbeat").isBetween(2.0, 3.5);
+    }
+
+    @Test
+    void needsAllTicksWhileMembersSayNewThings() {
+        SimNetwork network = SimNetwork.calm(3, 1);
+        network.ticks = 0;
+
+        for (int second = 0; second < 100; second++) {
+            network.give(network.node(1), new GossipEvent.Describe(ByteString.copyFromUtf8("applied " + second)));
+            network.run(1);
+        }
+
+        assertThat(network.ticks / 3 / 100.0).as("ticks a heartbeat").isGreaterThan(9.8);
     }
 
     @ParameterizedTest
