@@ -62,8 +62,8 @@ final class StreamReply implements AdminSink {
                 JsonNode item = waiting.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 if (item != null) {
                     writer.write(item(item));
-                } else if (ended || closed.getCount() == 0) {
-                    return;
+                } else if ((ended || closed.getCount() == 0) && waiting.isEmpty()) {
+                    return; // The queue is looked at last: an item may have come just before the end.
                 }
             }
         } catch (IOException gone) {
