@@ -31,7 +31,8 @@ final class AdminReplies {
 
     /** Tells why a request fails (RFC 7807). A browser is not made to ask for a password: the page does that. */
     static void problem(HttpExchange exchange, RequestError error) {
-        Map<String, String> fields = fields(Map.of("Content-Type", "application/problem+json"));
+        Map<String, String> fields = fields(error.fields());
+        fields.put("Content-Type", "application/problem+json");
         if (error.status() == 401) {
             fields.put("WWW-Authenticate", "Bearer realm=\"Agora\"");
         }

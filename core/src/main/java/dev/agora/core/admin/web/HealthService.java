@@ -61,7 +61,7 @@ public final class HealthService implements HttpService {
     private static void answer(HttpExchange exchange, int status, ObjectNode body) {
         exchange.send(
                 status,
-                Map.of("Content-Type", "application/json", "Cache-Control", "no-store"),
+                Map.of("Content-Type", "application/json", "Cache-Control", "no-store", "Allow", "GET, HEAD"),
                 (body.toString() + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

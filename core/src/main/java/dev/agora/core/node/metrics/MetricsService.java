@@ -29,6 +29,7 @@ public record MetricsService(NodeMetrics metrics, Readers readers, HttpService o
     }
 
     private static void answer(HttpExchange exchange, int status, String text) {
-        exchange.send(status, Map.of("Content-Type", FORMAT), text.getBytes(StandardCharsets.UTF_8));
+        exchange.send(
+                status, Map.of("Content-Type", FORMAT, "Allow", "GET, HEAD"), text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -37,17 +37,18 @@ final class Replies {
         if (answer.isResponse()) {
             json(exchange, 200, answer.json());
         } else {
-            problem(exchange, answer);
+            problem(exchange, answer, Map.of());
         }
     }
 
     static void problem(HttpExchange exchange, RequestError error) {
-        problem(exchange, Answer.of(error));
+        problem(exchange, Answer.of(error), error.fields());
     }
 
     /** Tells why the whole request fails (RFC 7807). */
-    private static void problem(HttpExchange exchange, Answer error) {
-        Map<String, String> fields = fields(Map.of(TYPE, "application/problem+json"));
+    private static void problem(HttpExchange exchange, Answer error, Map<String, String> others) {
+        Map<String, String> fields = fields(others);
+        fields.put(TYPE, "application/problem+json");
         if (error.status() == 503 || error.status() == 429) {
             fields.put("Retry-After", "1");
         }

@@ -81,4 +81,9 @@ final class HealthServiceTest {
     void answersEachRequest(String method, String path, int status) throws Exception {
         assertThat(ask(method, path).statusCode()).isEqualTo(status);
     }
+
+    @Test
+    void namesItsMethodsWhenItRefusesOne() throws Exception {
+        assertThat(ask("POST", "/healthz/ready").headers().firstValue("Allow")).hasValue("GET, HEAD");
+    }
 }

@@ -265,6 +265,11 @@ final class JmapServiceTest extends OnJmapNode {
     }
 
     @Test
+    void namesTheMethodWhenItRefusesOne() throws IOException {
+        assertThat(get("/jmap/upload/a1/").headers().firstValue("Allow")).hasValue("POST");
+    }
+
+    @Test
     void letsProgramsInBrowsersAsk() throws IOException {
         HttpResponse<String> answer = node.send(
                 node.request("/jmap/api").method("OPTIONS", HttpRequest.BodyPublishers.noBody()),

@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap.call;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.wire.http.HttpRequest;
 import java.io.IOException;
+import java.util.Map;
 
 /** A request fails as a whole: problem details for an HTTP answer (RFC 8620 §3.6.1, RFC 7807). */
 public final class RequestError extends Exception {
@@ -11,6 +12,7 @@ public final class RequestError extends Exception {
 
     private final int status;
     private final transient ObjectNode json;
+    private transient Map<String, String> fields = Map.of();
 
     private RequestError(int status, String type, String detail) {
         super(detail, null, false, false);
@@ -50,13 +52,20 @@ public final class RequestError extends Exception {
     /** Refuses a request that has another HTTP method than this one. */
     public static void requireMethod(HttpRequest request, String method) throws RequestError {
         if (!request.is(method)) {
-            throw http(405, "the method here is " + method);
+            RequestError error = http(405, "the method here is " + method);
+            error.fields = Map.of("Allow", method.equals("GET") ? "GET, HEAD" : method); // RFC 9110 §15.5.6.
+            throw error;
         }
     }
 
     /** The status of the answer. */
     public int status() {
         return status;
+    }
+
+    /** Header fields that belong to this error. */
+    public Map<String, String> fields() {
+        return fields;
     }
 
     /** Its body. */
