@@ -62,7 +62,7 @@ public final class DiskGuard implements AutoCloseable {
     public static DiskGuard start(Parts parts, OptionalLong minFree, Ticker ticker) {
         DiskGuard guard = new DiskGuard(parts, minFree, ticker);
         Poll looks = new Poll(guard.lane, PERIOD, guard::look);
-        // A store that waits for space and what other nodes say are seen at once, whatever the disk says of itself.
+        // Whatever the disk says of itself, an entry may find no space, and other nodes may be short of it.
         parts.raft.onEntry(looks::stir);
         var _ = parts.membership.listen(_ -> looks.stir());
         looks.start();

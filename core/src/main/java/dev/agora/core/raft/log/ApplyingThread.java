@@ -11,8 +11,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIndex;
 import org.apache.ratis.util.AwaitForSignal;
 
-/** Sets where Ratis' thread that applies entries begins and ends, and how it waits. Ratis 3.3 has no API for that, so this goes by reflection (ADR 108). Safe for all threads. */
+/** Sets where Ratis' thread that applies entries begins and ends, and how it waits. Ratis 3.3 has no API for that, so this goes by reflection (ADR 33, 108). Safe for all threads. */
 public final class ApplyingThread {
+    private static final String SIGNAL = "awaitForSignal";
     private static final long LONGEST_WAIT_SECONDS = 5;
 
     private ApplyingThread() {}
@@ -26,7 +27,7 @@ public final class ApplyingThread {
             }
         };
         kept.signal(); // In place of one that goes to the former signal meanwhile.
-        AwaitForSignal former = (AwaitForSignal) RatisInternals.replace(updater(division), "awaitForSignal", kept);
+        AwaitForSignal former = (AwaitForSignal) RatisInternals.replace(updater(division), SIGNAL, kept);
         former.signal();
     }
 
@@ -40,6 +41,7 @@ public final class ApplyingThread {
         var _ = call(() -> AtomicReference.class
                 .getMethod("set", Object.class)
                 .invoke(part(division, "stopIndex"), RaftLog.INVALID_LOG_INDEX));
+        ((AwaitForSignal) part(division, SIGNAL)).signal(); // Ratis wakes it only when it sets that index itself.
     }
 
     private static Object part(RaftServer.Division division, String name) {

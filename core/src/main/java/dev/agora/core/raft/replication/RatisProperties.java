@@ -49,7 +49,7 @@ public final class RatisProperties {
         RaftServerConfigKeys.LeaderElection.setPreVote(to, true);
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(to, true);
 
-        // A process that was stopped for long comes back as a follower; it must not close itself.
+        // Until its monitor of pauses is ended, Ratis would close a server whose process was stopped for long.
         RaftServerConfigKeys.setCloseThreshold(to, NEVER);
         return to;
     }
@@ -57,7 +57,7 @@ public final class RatisProperties {
     /** To be called once the server is built. Building opens each group that it finds. */
     public static void afterBuild(RaftProperties to, RaftConfig settings, Path storage) {
         // A leader that lost its followers for a moment may be the only one with all entries; by itself Ratis keeps it
-        // from office for 10 s. Set before the build, this would also depose a leader after each pause of that length.
+        // from office for 10 s. Set before the build, this would also be the limit of its monitor of pauses.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(to, time(settings.electionTimeout()));
         RaftServerConfigKeys.setStorageDir(to, List.of(storage.toFile()));
     }
