@@ -11,9 +11,11 @@ import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.SoleTask;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -40,13 +42,17 @@ final class BusWatch implements AutoCloseable {
     /** On the bus lane: takes this node's place here. */
     private final SoleTask places;
 
-    /** When the last look began; confined to the bus lane, as is the next. */
-    private long lookedNanos;
+    /** On this lane: looks at the latest sample. */
+    private final SoleTask looks = new SoleTask(lane, this::look);
+
+    /** Published by the bus lane to this one; null before the first. */
+    private volatile @Nullable Sample sample;
+
+    /** What the engine was told last; confined to this lane, as are the next. */
+    private List<MemberFact> told = List.of();
 
     private long beatNanos;
 
-    /** What the engine was told last; confined to this lane, as is the next. */
-    private List<MemberFact> told = List.of();
     /** Words on the coordinator that were logged last. */
     private String announced = "";
 
@@ -54,6 +60,9 @@ final class BusWatch implements AutoCloseable {
 
     /** When the coordinator stopped being up; empty while it is. */
     private OptionalLong troubledSince = OptionalLong.empty();
+
+    /** What the bus lane knew at a tick: its peers, this node's last sequence, and whether anything was under way. */
+    private record Sample(List<PeerView> peers, long last, boolean isBusy, long nanos) {}
 
     /** @param position last sequence published, asked on the bus lane */
     BusWatch(BusParts parts, Backends backends, Receiver receiver, LongSupplier position) {
@@ -65,8 +74,7 @@ final class BusWatch implements AutoCloseable {
         this.peers = new PeerWatch(parts);
         this.places = new SoleTask(parts.lane(), this::takePlace);
         this.registration = parts.membership().listen(event -> lane.execute(() -> moved(event)));
-        this.lookedNanos = parts.nanos();
-        this.beatNanos = lookedNanos;
+        this.beatNanos = parts.nanos();
     }
 
     /** How each other node was heard at the last look. */
@@ -94,30 +102,30 @@ final class BusWatch implements AutoCloseable {
         tellFacts();
     }
 
-    /**
-     * Called on the bus lane after each tick. Looks at the peers twice a heartbeat at most, and describes this node once. While the engine {@code isBusy}, it is
-     * then told the members anew, whatever it made of them the last time.
-     */
+    /** Called on the bus lane after each tick. Takes a sample twice a heartbeat at most. */
     void ticked(boolean isBusy) {
         long now = parts.nanos();
-        double betweenLooks =
-                HEARTBEATS_BETWEEN_LOOKS * parts.settings().heartbeat().toNanos();
-        if (now - lookedNanos < betweenLooks) {
-            return;
+        Sample before = sample;
+        if (before == null || heartbeats(now - before.nanos) >= HEARTBEATS_BETWEEN_LOOKS) {
+            sample = new Sample(receiver.views(), position.getAsLong(), isBusy, now);
+            looks.plan();
         }
-        boolean isBeat = now - beatNanos >= 2 * betweenLooks;
-        lookedNanos = now;
-        beatNanos = isBeat ? now : beatNanos;
-        List<PeerView> seen = receiver.views();
-        long last = position.getAsLong();
-        lane.execute(() -> {
-            if (isBeat) {
-                told = isBusy ? List.of() : told;
-                describe(last);
-            }
-            tellFacts();
-            peers.look(seen, backends.health());
-        });
+    }
+
+    /** Once a heartbeat this node is described, and a busy engine is told the members anew, whatever it made of them the last time. */
+    private void look() {
+        Sample latest = Objects.requireNonNull(sample);
+        if (heartbeats(latest.nanos - beatNanos) >= 2 * HEARTBEATS_BETWEEN_LOOKS) {
+            beatNanos = latest.nanos;
+            told = latest.isBusy ? List.of() : told;
+            describe(latest.last);
+        }
+        tellFacts();
+        peers.look(latest.peers, backends.health());
+    }
+
+    private double heartbeats(long nanos) {
+        return (double) nanos / parts.settings().heartbeat().toNanos();
     }
 
     private void tellFacts() {

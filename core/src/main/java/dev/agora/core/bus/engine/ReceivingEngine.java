@@ -26,6 +26,8 @@ import java.util.stream.Collectors;
  */
 public final class ReceivingEngine {
     private static final int UNPROVEN_HEARTBEATS = 10;
+    /** A longer rest could hide that this node stood still. */
+    private static final long LONGEST_REST_NANOS = 1_000_000_000L;
 
     private final long heartbeatNanos;
     private final Effects effects = new Effects();
@@ -68,7 +70,7 @@ public final class ReceivingEngine {
         return effects.drain();
     }
 
-    /** How long after the last tick the next one is needed: a heartbeat when nothing was under way, until the next step or until this node publishes. */
+    /** How long after the last tick the next one is needed: up to a heartbeat when nothing was under way, until the next step or until this node publishes. */
     public long restNanos() {
         return restNanos;
     }
@@ -151,7 +153,7 @@ public final class ReceivingEngine {
         resyncs.tick(nowNanos);
         effects.count(BusCounter.UNPROVEN, unproven.expire(nowNanos - UNPROVEN_HEARTBEATS * heartbeatNanos));
         boolean isQuiet = resyncs.isQuiet() && rows.values().stream().allMatch(OriginRow::isQuiet);
-        restNanos = isQuiet ? heartbeatNanos : 0;
+        restNanos = isQuiet ? Math.min(heartbeatNanos, LONGEST_REST_NANOS) : 0;
     }
 
     private List<NodeId> candidates(NodeId origin) {
