@@ -48,7 +48,12 @@ class PollTest {
 
     @Test
     void goesOnAfterATaskThatThrows() {
-        start(run -> run < 2 ? Duration.parse("no time") : REST);
+        start(run -> {
+            if (run == 1) {
+                throw new IllegalStateException("planted");
+            }
+            return REST;
+        });
 
         assertRestsAfter(2);
     }

@@ -19,7 +19,7 @@ class RestSimTest {
 
         network.run(100);
 
-        assertThat(network.ticks / 3 / 100.0).as("ticks a heartbeat").isBetween(2.0, 3.5);
+        assertThat(network.ticks / 3.0 / 100).as("ticks a heartbeat").isBetween(2.0, 3.5);
     }
 
     @Test
@@ -32,7 +32,7 @@ class RestSimTest {
             network.run(1);
         }
 
-        assertThat(network.ticks / 3 / 100.0).as("ticks a heartbeat").isGreaterThan(9.8);
+        assertThat(network.ticks / 3.0 / 100).as("ticks a heartbeat").isGreaterThan(9.8);
     }
 
     @ParameterizedTest

@@ -186,8 +186,12 @@ final class SessionRoomTest {
     void forgetsTheSavedResultWhenASearchHasNoRoom() throws IOException {
         node.fill(new AccountId(1), 1, _ -> "\r\n" + "some words\r\n".repeat(30_000));
 
-        String transcript = talk("b SELECT INBOX\r\nc SEARCH RETURN (SAVE) ALL\r\n"
-                + "d SEARCH RETURN (SAVE) OR BODY ! BODY ?\r\ne STORE $ +FLAGS (\\Deleted)\r\n");
+        String transcript = talk("""
+                b SELECT INBOX\r
+                c SEARCH RETURN (SAVE) ALL\r
+                d SEARCH RETURN (SAVE) OR BODY ! BODY ?\r
+                e STORE $ +FLAGS (\\Deleted)\r
+                """);
 
         assertThat(transcript).containsSubsequence("d NO [LIMIT]", "e OK").doesNotContain("* 1 FETCH");
     }

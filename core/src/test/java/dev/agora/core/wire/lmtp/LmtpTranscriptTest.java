@@ -129,8 +129,13 @@ final class LmtpTranscriptTest {
     /** RFC 5321 §4.1.2: a backslash quotes only printable characters. */
     @Test
     void refusesAQuotedLineFeedInAnAddress() throws IOException {
-        String transcript = talk("LHLO me\r\nMAIL FROM:<\"a\\\nb\"@c>\r\nMAIL FROM:<\"a\\\">\\\\\"@c>\r\n"
-                + "RCPT TO:<\"anna+\\\n\"@x>\r\nQUIT\r\n");
+        String transcript = talk("""
+                LHLO me\r
+                MAIL FROM:<"a\\\nb"@c>\r
+                MAIL FROM:<"a\\">\\\\"@c>\r
+                RCPT TO:<"anna+\\\n"@x>\r
+                QUIT\r
+                """);
 
         assertThat(transcript).containsSubsequence("501 5.5.4 Syntax: MAIL", "250 2.1.0", "501 5.5.4 Syntax: RCPT");
     }
