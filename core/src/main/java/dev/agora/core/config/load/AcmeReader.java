@@ -25,6 +25,10 @@ final class AcmeReader {
                 values.path("acme.trust"),
                 values.find("acme.eab-kid", String.class),
                 values.find("acme.eab-hmac-key", String.class).map(Secret::new));
+        int port = config.httpPort().number();
+        if (config.answersHttp() && port != 0 && port == values.number("jmap.port")) {
+            values.refuse("acme.http-port", "is the same port as jmap.port; give them two");
+        }
         if (!config.names().isEmpty()) {
             check(config, values);
             if (hasFiles) {
@@ -40,10 +44,6 @@ final class AcmeReader {
         boolean hasWildcard = config.names().stream().anyMatch(name -> name.startsWith("*."));
         if (hasWildcard && config.challenge() != Challenge.DNS_01) {
             values.refuse("acme.names", "has a wildcard, which only acme.challenge = dns-01 can prove");
-        }
-        int port = values.number("acme.http-port");
-        if (config.answersHttp() && port != 0 && port == values.number("jmap.port")) {
-            values.refuse("acme.http-port", "is the same port as jmap.port; give them two");
         }
         Optional<Path> hook = config.dnsHook();
         if (config.challenge() == Challenge.DNS_01 && hook.isEmpty()) {

@@ -490,6 +490,14 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void refusesJmapsPortForChallengesAlsoWithoutNames() {
+        assertThat(problems(load("--acme.http-port=8080")))
+                .singleElement()
+                .asString()
+                .contains("acme.http-port = 8080: is the same port as jmap.port");
+    }
+
+    @Test
     void hidesTheQueryOfAnAddressThatItRefuses() {
         assertThat(problems(load("--metrics.otlp-url=htps://collector/v1?token=s3cret"))
                         .toString())
