@@ -102,7 +102,8 @@ public final class Main {
     /** Whether anything says which node this is to be: a variable with a setting, or the data of one that ran here. */
     private static boolean isConfigured(Environment environment) {
         return environment.variables().keySet().stream()
-                        .anyMatch(name -> name.startsWith("AGORA_") && !name.startsWith("AGORA_JAVA_"))
+                        .filter(name -> !name.equals("AGORA_HOME") && !name.startsWith("AGORA_JAVA_"))
+                        .anyMatch(name -> name.startsWith("AGORA_"))
                 || Files.isDirectory(environment.workingDirectory().resolve("data"));
     }
 

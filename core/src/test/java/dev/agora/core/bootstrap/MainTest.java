@@ -149,6 +149,15 @@ class MainTest {
     }
 
     @Test
+    void startsNoNodeForAVariableThatIsNoSetting() {
+        variables = Map.of("AGORA_HOME", "/opt/agora", "AGORA_JAVA_OPTIONS", "-Xmx1g");
+
+        assertThat(run()).isEqualTo(ExitCode.OK);
+
+        assertThat(started).isEmpty();
+    }
+
+    @Test
     void suggestsTheNearestCommand() {
         assertThat(run("cluster", "statsu")).isEqualTo(ExitCode.USAGE);
 
