@@ -158,6 +158,16 @@ class MainTest {
     }
 
     @Test
+    void takesNamesWithAFinalDotForDnsRecords() {
+        assertThat(run("config", "dns", "example.org.", "--host=mail.example.org."))
+                .isEqualTo(ExitCode.OK);
+
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains("_imaps._tcp.example.org.           SRV   0 1 993 mail.example.org.\n")
+                .doesNotContain("..");
+    }
+
+    @Test
     void suggestsTheNearestCommand() {
         assertThat(run("cluster", "statsu")).isEqualTo(ExitCode.USAGE);
 

@@ -53,7 +53,7 @@ final class DnsCommand extends Subcommand implements Runnable {
                 .add(service("_submissions", 0, SUBMISSIONS_PORT, host))
                 .add(service("_jmap", 0, jmap, web))
                 .add(service("_autodiscover", 0, jmap, web))
-                .add(record("autoconfig", "CNAME", web + "."));
+                .add(record("autoconfig", "CNAME", absolute(web)));
         print(
                 json
                         ? records.toPrettyString() + "\n"
@@ -61,15 +61,19 @@ final class DnsCommand extends Subcommand implements Runnable {
     }
 
     private JsonNode service(String name, int priority, int port, String target) {
-        return record(name + "._tcp", "SRV", priority + " 1 " + port + " " + target + ".");
+        return record(name + "._tcp", "SRV", priority + " 1 " + port + " " + absolute(target));
     }
 
     private JsonNode record(String name, String type, String data) {
         return JsonNodeFactory.instance
                 .objectNode()
-                .put("name", name + "." + domain + ".")
+                .put("name", name + "." + absolute(domain))
                 .put("type", type)
                 .put("data", data);
+    }
+
+    private static String absolute(String name) {
+        return name.endsWith(".") ? name : name + ".";
     }
 
     private static String line(JsonNode record) {
