@@ -3,7 +3,6 @@ package dev.agora.core.bootstrap.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.bootstrap.terminal.Colours;
 import dev.agora.core.bootstrap.terminal.ExitCode;
-import java.time.Duration;
 import java.time.ZoneId;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -42,14 +41,10 @@ final class ClusterCommand extends CommandGroup {
                 ExitCode.TROUBLE + ":it takes mail, and is not ready for clients"
             })
     static final class Status extends NodeCommand implements Callable<Integer> {
-        private static final Duration LIMIT = Duration.ofSeconds(30);
-
         @Override
         public Integer call() {
-            var request = new NodeOptions.Request(
-                    "x:Cluster/get", NodeOptions.noArguments().put("fresh", true), LIMIT);
-            JsonNode status = node.call(
-                    request, answer -> StatusText.of(answer, ZoneId.systemDefault(), Colours.of(environment())));
+            JsonNode status =
+                    node.status(answer -> StatusText.of(answer, ZoneId.systemDefault(), Colours.of(environment())));
             if (!StatusSummary.takesMail(status)) {
                 return ExitCode.NO_MAIL;
             }

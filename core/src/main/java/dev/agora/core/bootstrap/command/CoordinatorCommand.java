@@ -1,14 +1,11 @@
 package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agora.core.bootstrap.command.NodeOptions.Request;
 import dev.agora.core.bootstrap.terminal.Colours;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.node.coordinator.CoordinatorListing;
-import dev.agora.spi.CoordinatorException;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,9 +33,11 @@ final class CoordinatorCommand extends CommandGroup {
             throw new CommandFailure("give --type, or --file with an @type", ExitCode.USAGE);
         }
         JsonNode result = node.stream(
-                new Request("x:Coordinator/set", arguments, SET_LIMIT),
-                item -> node.isJson() ? item + "\n" : CoordinatorText.progress(item),
-                last -> node.isJson() ? last + "\n" : CoordinatorText.result(last));
+                "x:Coordinator/set",
+                arguments,
+                SET_LIMIT,
+                item -> print(node.isJson() ? item + "\n" : CoordinatorText.progress(item)));
+        print(node.isJson() ? result + "\n" : CoordinatorText.result(result));
         return result.path("outcome").asText().equals("rolled back") ? ExitCode.FAILURE : ExitCode.OK;
     }
 
@@ -48,12 +47,12 @@ final class CoordinatorCommand extends CommandGroup {
                     "Connects to a coordinator, publishes a probe and receives it, beside the one in use, and says what is wrong."
                             + " Without --type and --file it tries the cluster's present value.")
     int test(@Mixin NodeOptions node, @Mixin CoordinatorValueOptions value) {
-        boolean works = node.call(
-                        new Request("x:Coordinator/test", value.arguments(environment()), TEST_LIMIT),
-                        result -> CoordinatorText.test(result, Colours.of(environment())))
-                .path("works")
-                .asBoolean();
-        return works ? ExitCode.OK : ExitCode.FAILURE;
+        JsonNode result = node.call(
+                "x:Coordinator/test",
+                value.arguments(environment()),
+                TEST_LIMIT,
+                steps -> CoordinatorText.test(steps, Colours.of(environment())));
+        return result.path("works").asBoolean() ? ExitCode.OK : ExitCode.FAILURE;
     }
 
     @Command(
@@ -62,13 +61,8 @@ final class CoordinatorCommand extends CommandGroup {
     void list(@Mixin NodeOptions node) {
         if (node.hasNode()) {
             node.call("x:Coordinator/list", CoordinatorText::list);
-            return;
-        }
-        try {
-            ArrayNode found = CoordinatorListing.json(CoordinatorListing.find(), "");
-            print(node.isJson() ? found.toPrettyString() + "\n" : CoordinatorText.list(found));
-        } catch (CoordinatorException wrong) {
-            throw new CommandFailure(wrong.getMessage());
+        } else {
+            node.show(CoordinatorListing.json(CoordinatorListing.find(), ""), CoordinatorText::list);
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agora.core.bootstrap.command.NodeOptions.Request;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,10 +18,11 @@ final class EventsCommand extends CommandGroup {
         if (!node.isJson()) {
             print(line("TIME", "NODE", "NUMBER", "AGE", "EVENT") + "\n");
         }
-        JsonNode unusedEnd = node.stream(
-                new Request("x:Event/tail", NodeOptions.noArguments(), LIMIT),
-                item -> node.isJson() ? item + "\n" : words(item),
-                last -> "");
+        var _ = node.stream(
+                "x:Event/tail",
+                NodeOptions.noArguments(),
+                LIMIT,
+                item -> print(node.isJson() ? item + "\n" : words(item)));
     }
 
     private static String words(JsonNode item) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.bootstrap.terminal.Colours;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +25,6 @@ import picocli.CommandLine.Parameters;
             ExitCode.TROUBLE + ":something is wrong"
         })
 final class ExplainCommand extends NodeCommand implements Callable<Integer> {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-
     @Parameters(
             arity = "0..1",
             paramLabel = "NODE",
@@ -36,9 +33,7 @@ final class ExplainCommand extends NodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var request = new NodeOptions.Request(
-                "x:Cluster/get", NodeOptions.noArguments().put("fresh", true), LIMIT);
-        JsonNode status = node.call(request, answer -> words(answer, only, Colours.of(environment())));
+        JsonNode status = node.status(answer -> words(answer, only, Colours.of(environment())));
         return troubles(status, only).isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
     }
 

@@ -144,8 +144,7 @@ final class KeyCommand extends CommandGroup {
     }
 
     private static int change(NodeOptions node, String method, OnKey named, Function<JsonNode, String> words) {
-        JsonNode result = node.call(
-                new NodeOptions.Request(method, named.arguments(), LIMIT), key -> words.apply(key) + notCutOff(key));
+        JsonNode result = node.call(method, named.arguments(), LIMIT, key -> words.apply(key) + notCutOff(key));
         return result.path("unconfirmed").isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
     }
 

@@ -15,6 +15,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -52,59 +53,56 @@ class NodeOptions {
 
     /** Sends a command and prints its result, as JSON or in words. */
     void call(String command, ObjectNode arguments, Function<JsonNode, String> words) {
-        var _ = call(new Request(command, arguments, LIMIT), words);
+        var _ = call(command, arguments, LIMIT, words);
     }
 
-    /** The same with a limit of its own; returns the result. */
-    JsonNode call(Request request, Function<JsonNode, String> words) {
-        try {
-            JsonNode result = ask(request);
-            // A parser takes one document, and 'account add --admin' makes two calls.
-            if (!hasPrintedJson) {
-                AgoraCommand.of(spec).print(json ? result.toPrettyString() + "\n" : words.apply(result));
-            }
-            hasPrintedJson = json;
-            return result;
-        } catch (AdminException refused) {
-            throw new CommandFailure(refused.reason());
+    /** The same for a node that may be silent for {@code limit}; returns the result. */
+    JsonNode call(String command, ObjectNode arguments, Duration limit, Function<JsonNode, String> words) {
+        JsonNode result = stream(command, arguments, limit, _ -> {});
+        // A parser takes one document, and 'account add --admin' makes two calls.
+        if (!hasPrintedJson) {
+            show(result, words);
         }
+        hasPrintedJson = json;
+        return result;
+    }
+
+    /** Has the node ask all others how they are; prints the status of the cluster, and returns it. */
+    JsonNode status(Function<JsonNode, String> words) {
+        return call("x:Cluster/get", noArguments().put("fresh", true), LIMIT, words);
     }
 
     /** Asks for each page of a list, and prints the rows as one array, in JSON or in words. */
     void list(String command, ObjectNode arguments, Function<JsonNode, String> words) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        do {
+            JsonNode page = ask(command, arguments);
+            // A node of an earlier version gives its certificates as a bare array.
+            (page.isArray() ? page : page.path("list")).forEach(rows::add);
+            arguments.put("from", page.path("next").textValue());
+        } while (arguments.hasNonNull("from"));
+        show(rows, words);
+    }
+
+    /** Prints a result, as JSON or in words. */
+    void show(JsonNode result, Function<JsonNode, String> words) {
+        AgoraCommand.of(spec).print(json ? result.toPrettyString() + "\n" : words.apply(result));
+    }
+
+    /** The node's result; prints nothing. */
+    JsonNode ask(String command, ObjectNode arguments) {
+        return stream(command, arguments, LIMIT, _ -> {});
+    }
+
+    /**
+     * Sends a command, hands on each item as it comes, and returns the result; prints nothing.
+     *
+     * @param limit how long the node may be silent
+     * @throws CommandFailure with the node's reason, or when no node answers
+     */
+    JsonNode stream(String command, ObjectNode arguments, Duration limit, Consumer<JsonNode> items) {
         try {
-            do {
-                JsonNode page = ask(command, arguments);
-                // A node of an earlier version gives its certificates as a bare array.
-                (page.isArray() ? page : page.path("list")).forEach(rows::add);
-                arguments.put("from", page.path("next").textValue());
-            } while (arguments.hasNonNull("from"));
-        } catch (AdminException refused) {
-            throw new CommandFailure(refused.reason());
-        }
-        AgoraCommand.of(spec).print(json ? rows.toPrettyString() + "\n" : words.apply(rows));
-    }
-
-    /** The node's result; prints nothing. @throws AdminException with the node's reason, or when no node answers */
-    JsonNode ask(String command, ObjectNode arguments) throws AdminException {
-        return ask(new Request(command, arguments, LIMIT));
-    }
-
-    private JsonNode ask(Request request) throws AdminException {
-        return new AdminClient(path(), request.limit()).call(request.command(), request.arguments());
-    }
-
-    /** Sends a streaming command: each item is printed as it comes, then the result; words may be empty. Returns the result. */
-    JsonNode stream(Request request, Function<JsonNode, String> item, Function<JsonNode, String> words) {
-        try {
-            JsonNode result = new AdminClient(path(), request.limit())
-                    .stream(
-                            request.command(),
-                            request.arguments(),
-                            received -> AgoraCommand.of(spec).print(item.apply(received)));
-            AgoraCommand.of(spec).print(words.apply(result));
-            return result;
+            return new AdminClient(path(), limit).stream(command, arguments, items);
         } catch (AdminException refused) {
             throw new CommandFailure(refused.reason());
         }
@@ -162,9 +160,6 @@ class NodeOptions {
         String named = dataPath.isEmpty() ? environment.variables().getOrDefault("AGORA_DATA_PATH", "") : dataPath;
         return NodeFinder.find(named, environment.workingDirectory());
     }
-
-    /** A command, its arguments, and how long the node may be silent. */
-    record Request(String command, ObjectNode arguments, Duration limit) {}
 
     static ObjectNode noArguments() {
         return JsonNodeFactory.instance.objectNode();

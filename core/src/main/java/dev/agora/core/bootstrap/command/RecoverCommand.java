@@ -1,7 +1,6 @@
 package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agora.core.bootstrap.command.NodeOptions.Request;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -27,7 +26,9 @@ final class RecoverCommand extends NodeCommand implements Runnable {
             return;
         }
         var _ = node.call(
-                new Request("x:Recovery/choose", NodeOptions.noArguments().put("node", chosen), LIMIT),
+                "x:Recovery/choose",
+                NodeOptions.noArguments().put("node", chosen),
+                LIMIT,
                 done -> "the cluster goes on from the data of node "
                         + done.path("node").asText() + "\n");
     }

@@ -31,15 +31,12 @@ final class VerifyCommand extends NodeCommand implements Callable<Integer> {
     public Integer call() {
         Meter meter = Meter.of(environment(), "rows", 0);
         JsonNode verdict = node.stream(
-                new NodeOptions.Request("x:Cluster/verify", NodeOptions.noArguments(), LIMIT),
-                progress -> {
-                    meter.count(progress.path("rows").asLong());
-                    return "";
-                },
-                result -> {
-                    meter.interrupt();
-                    return node.isJson() ? result.toPrettyString() + "\n" : VerifyText.of(result);
-                });
+                "x:Cluster/verify",
+                NodeOptions.noArguments(),
+                LIMIT,
+                progress -> meter.count(progress.path("rows").asLong()));
+        meter.interrupt();
+        node.show(verdict, VerifyText::of);
         return VerifyText.is(verdict, "same") ? ExitCode.OK : ExitCode.TROUBLE;
     }
 }

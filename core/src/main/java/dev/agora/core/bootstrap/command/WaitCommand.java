@@ -2,7 +2,6 @@ package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.agora.core.admin.AdminException;
 import dev.agora.core.bootstrap.terminal.Colours;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
@@ -58,9 +57,9 @@ final class WaitCommand extends NodeCommand implements Callable<Integer> {
                             .lines()
                             .findFirst()
                             .orElse("");
-        } catch (AdminException | CommandFailure notYet) {
-            if (notYet instanceof CommandFailure failure && failure.exitCode() == ExitCode.USAGE) {
-                throw failure;
+        } catch (CommandFailure notYet) {
+            if (notYet.exitCode() == ExitCode.USAGE) {
+                throw notYet;
             }
             return String.valueOf(notYet.getMessage());
         }
