@@ -15,15 +15,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "address", description = "Keeps addresses out of the mail listeners of all nodes.")
 final class AddressCommand extends CommandGroup {
     private static String until(JsonNode block) {
-        return block.path("until").asText("").isEmpty() || block.path("until").isNull()
-                ? "until it is lifted"
-                : "until " + block.path("until").asText();
-    }
-
-    private static String notStored(JsonNode block) {
-        return block.path("stored").asBoolean()
-                ? ""
-                : "not stored yet, for the log took nothing: this node tries again until it does\n";
+        String until = block.path("until").asText("");
+        return "until " + (until.isEmpty() ? "it is lifted" : until);
     }
 
     @Command(
@@ -65,11 +58,10 @@ final class AddressCommand extends CommandGroup {
     }
 
     private static String notes(JsonNode result) {
-        StringBuilder text = new StringBuilder();
-        result.path("warnings")
-                .forEach(warning ->
-                        text.append("note: ").append(warning.asText()).append('\n'));
-        return text.append(notStored(result)).toString();
+        return StatusText.notes(result)
+                + (result.path("stored").asBoolean()
+                        ? ""
+                        : "not stored yet, for the log took nothing: this node tries again until it does\n");
     }
 
     @Command(name = "unblock", description = "Lifts a block on all nodes.")

@@ -10,7 +10,6 @@ import dev.agora.core.config.EditedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,10 +74,7 @@ final class CertificateCommand extends CommandGroup {
                 + (result.path("shownHere").asBoolean()
                         ? ""
                         : "note: this node shows the files of tls.cert-path and tls.key-path instead\n")
-                + result.path("warnings")
-                        .valueStream()
-                        .map(warning -> "note: " + warning.asText() + "\n")
-                        .collect(Collectors.joining());
+                + StatusText.notes(result);
     }
 
     @Command(name = "list", description = "Lists what is stored, and which live node shows which certificate.")

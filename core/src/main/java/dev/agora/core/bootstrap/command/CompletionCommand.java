@@ -1,9 +1,7 @@
 package dev.agora.core.bootstrap.command;
 
-import dev.agora.core.bootstrap.terminal.ExitCode;
 import java.util.Comparator;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -18,7 +16,7 @@ import picocli.CommandLine.Parameters;
             "  bash, zsh   source <(agora completion bash)",
             "  fish        agora completion fish | source"
         })
-final class CompletionCommand extends Subcommand implements Callable<Integer> {
+final class CompletionCommand extends Subcommand implements Runnable {
     private static final String NAME = "agora";
 
     @Parameters(paramLabel = "SHELL", description = "One of ${COMPLETION-CANDIDATES}.")
@@ -32,14 +30,13 @@ final class CompletionCommand extends Subcommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         CommandLine root = spec.root().commandLine();
         print(
                 switch (shell) {
                     case bash, zsh -> AutoComplete.bash(NAME, root);
                     case fish -> fish(root);
                 });
-        return ExitCode.OK;
     }
 
     private static String fish(CommandLine root) {

@@ -119,12 +119,8 @@ final class CoordinatorText {
                 continue;
             }
             text.append(coordinator.path("type").asText());
-            String aliases = coordinator
-                    .path("aliases")
-                    .valueStream()
-                    .map(JsonNode::asText)
-                    .collect(Collectors.joining(", "));
-            text.append(aliases.isEmpty() ? "" : " (also " + aliases + ")");
+            JsonNode aliases = coordinator.path("aliases");
+            text.append(aliases.isEmpty() ? "" : " (also " + StatusText.list(aliases) + ")");
             text.append(coordinator.path("active").asBoolean() ? " (in use)" : "");
             String from = coordinator.path("jar").asText();
             text.append(from.isEmpty() ? "  " + coordinator.path("doc").asText() : "  " + from)

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -139,8 +138,8 @@ final class ExportCommand extends NodeCommand implements Runnable {
     }
 
     private static MailTarget.Given given(JsonNode part) {
-        List<String> flags = new ArrayList<>();
-        part.path("flags").forEach(flag -> flags.add(flag.asText()));
+        List<String> flags =
+                part.path("flags").valueStream().map(JsonNode::asText).toList();
         return new MailTarget.Given(
                 part.path("uid").asLong(),
                 flags,

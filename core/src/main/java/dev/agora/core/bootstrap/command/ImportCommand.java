@@ -100,9 +100,7 @@ final class ImportCommand extends NodeCommand implements Runnable {
         }
         try (PartChannel parts =
                 node.transfer("x:Replica/import", NodeOptions.noArguments().put("directory", path.toString()))) {
-            ImportReport done = ImportReport.read(parts, environment());
-            print(done.line(path, node.isJson()));
-            done.requireWhole(path);
+            ImportReport.read(parts, environment()).print(path, this);
         } catch (IOException | AdminException failed) {
             throw new CommandFailure(NodeOptions.reason(failed));
         }

@@ -37,15 +37,10 @@ record ImportReport(JsonNode result, long leftOut) {
         return new ImportReport(AdminClient.result(part), leftOut);
     }
 
-    /** The line for standard output. */
-    String line(Path source, boolean isJson) {
-        return (isJson
-                        ? result.toString()
-                        : source + ": " + result.path("summary").asText()) + "\n";
-    }
-
-    /** Fails the command when something was left out. */
-    void requireWhole(Path source) {
+    /** Prints the summary. @throws CommandFailure when something was left out */
+    void print(Path source, NodeCommand command) {
+        String words = source + ": " + result.path("summary").asText();
+        command.print((command.node.isJson() ? result : words) + "\n");
         if (leftOut > 0) {
             throw new CommandFailure(leftOut + " left out, see above; all others are stored. Keep " + source);
         }

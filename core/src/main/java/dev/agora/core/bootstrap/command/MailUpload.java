@@ -10,6 +10,7 @@ import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.files.MailSource;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Meter;
+import dev.agora.core.runtime.Causes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +74,7 @@ final class MailUpload implements MailSource.Reader {
             JsonNode unusedEnd = end.join();
             return new Outcome(stored.get(), present.get(), leftOut.get());
         } catch (CompletionException ended) {
-            throw failure(ended.getCause() == null ? ended : ended.getCause());
+            throw failure(Causes.unwrapped(ended));
         } finally {
             meter.end();
         }

@@ -1,10 +1,8 @@
 package dev.agora.core.bootstrap.command;
 
-import dev.agora.core.bootstrap.terminal.ExitCode;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -14,7 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** {@code agora man}: prints the manual page, which is made of the same descriptions as {@code --help}. The build of the archive runs it. */
 @Command(name = "man", hidden = true, description = "Prints the manual page agora(1), for man -l.")
-final class ManCommand extends Subcommand implements Callable<Integer> {
+final class ManCommand extends Subcommand implements Runnable {
     private static final String HEAD = """
             .TH AGORA 1
             .SH NAME
@@ -40,11 +38,10 @@ final class ManCommand extends Subcommand implements Callable<Integer> {
             """;
 
     @Override
-    public Integer call() {
+    public void run() {
         StringBuilder page = new StringBuilder(HEAD);
         describe(page, spec.root().commandLine());
         print(page + TAIL);
-        return ExitCode.OK;
     }
 
     private static void describe(StringBuilder page, CommandLine above) {

@@ -2,7 +2,6 @@ package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agora.core.admin.AdminClient;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.backup.BackupDirectory;
@@ -74,9 +73,7 @@ final class RestoreCommand extends NodeCommand implements Runnable {
                             .println("warning: " + damage + "; if the right key is refused, remove the line '# key'"));
             arguments.put("cluster", label.get("cluster")).put("key", label.get("key"));
             try (PartChannel parts = node.transfer("x:Backup/restore", arguments)) {
-                ImportReport done = send(backup, parts);
-                print(done.line(path, node.isJson()));
-                done.requireWhole(path);
+                send(backup, parts).print(path, this);
             }
         } catch (EOFException ended) {
             throw new CommandFailure(
@@ -87,10 +84,7 @@ final class RestoreCommand extends NodeCommand implements Runnable {
     }
 
     private ImportReport send(BackupDirectory backup, PartChannel parts) throws IOException, AdminException {
-        JsonNode ready = parts.require();
-        if (!ready.has("ready")) {
-            return new ImportReport(AdminClient.result(ready), 0);
-        }
+        JsonNode ready = NodeOptions.next(parts);
         BackupSize size = BackupSize.of(backup);
         size.lackOfSpace(ready.path("freeBytes").asLong(Long.MAX_VALUE))
                 .ifPresent(lack -> environment().err().println("warning: " + lack));

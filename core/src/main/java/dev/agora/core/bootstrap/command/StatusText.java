@@ -126,6 +126,14 @@ final class StatusText {
         return value.isNull() || value.asText().isEmpty() ? "none" : value.asText();
     }
 
+    /** A line for each warning in the answer to a change. */
+    static String notes(JsonNode result) {
+        return result.path("warnings")
+                .valueStream()
+                .map(warning -> "note: " + warning.asText() + "\n")
+                .collect(Collectors.joining());
+    }
+
     /** The texts of an array, parted by commas; "none" for an empty one. */
     static String list(JsonNode values) {
         String text = values.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));

@@ -8,14 +8,13 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 /** The answer of {@code cluster verify} in words: the verdict, a row for each replica, and the remedies. Stateless. */
 final class VerifyText {
     private VerifyText() {}
 
     static String of(JsonNode verdict) {
-        List<JsonNode> replicas = list(verdict.path("replicas"));
+        List<JsonNode> replicas = verdict.path("replicas").valueStream().toList();
         TextTable table = new TextTable("NODE", "STATE", "ROWS", "LARGE MESSAGES", "FETCHED", "BAD");
         replicas.forEach(replica -> table.row(
                 replica.path("node").asText(),
@@ -63,10 +62,7 @@ final class VerifyText {
         }
         StringBuilder text = new StringBuilder();
         if (differs(replica)) {
-            List<String> tables = list(replica.path("differingTables")).stream()
-                    .map(JsonNode::asText)
-                    .toList();
-            text.append(node + " differs in these tables: " + String.join(", ", tables) + ".\n");
+            text.append(node + " differs in these tables: " + StatusText.list(replica.path("differingTables")) + ".\n");
         }
         if (replica.has("firstBadBlobs")) {
             text.append(node + " has bad files of large messages below its data.path; its log names all of them:\n");
@@ -98,9 +94,5 @@ final class VerifyText {
 
     private static boolean differs(JsonNode replica) {
         return !replica.path("differingTables").isEmpty();
-    }
-
-    private static List<JsonNode> list(JsonNode array) {
-        return StreamSupport.stream(array.spliterator(), false).toList();
     }
 }
