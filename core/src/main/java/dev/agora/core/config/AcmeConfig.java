@@ -46,16 +46,6 @@ public record AcmeConfig(
             this.text = text;
         }
 
-        /** The challenge that a setting names. */
-        public static Challenge of(String text) {
-            for (Challenge challenge : values()) {
-                if (challenge.text.equals(text)) {
-                    return challenge;
-                }
-            }
-            throw new IllegalArgumentException("'" + text + "' is no challenge of ACME");
-        }
-
         /** As settings and ACME servers write it. */
         @Override
         public String toString() {

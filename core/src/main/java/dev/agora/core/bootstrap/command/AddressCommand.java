@@ -48,7 +48,7 @@ final class AddressCommand extends CommandGroup {
     }
 
     private static long millis(String time) {
-        long millis = Quantities.millis(time).orElse(0);
+        long millis = Quantities.millis(time).orElse(0L);
         // Settings take a bare number for milliseconds, which nobody means here.
         if (millis <= 0 || time.strip().matches("\\d+")) {
             throw new CommandFailure(

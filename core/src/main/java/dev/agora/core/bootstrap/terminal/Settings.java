@@ -26,13 +26,10 @@ public final class Settings {
 
     /** The settings of a result; prints warnings. @throws CommandFailure with all problems */
     public static AgoraConfig require(LoadResult result, Environment environment) {
+        result.warnings().forEach(warning -> environment.err().println("agora: warning: " + warning));
         return switch (result) {
-            case LoadResult.Loaded loaded -> {
-                loaded.warnings().forEach(warning -> environment.err().println("agora: warning: " + warning));
-                yield loaded.config();
-            }
+            case LoadResult.Loaded loaded -> loaded.config();
             case LoadResult.Problems wrong -> {
-                wrong.warnings().forEach(warning -> environment.err().println("agora: warning: " + warning));
                 String lines = String.join(
                         "\n  ", wrong.problems().stream().map(Object::toString).toList());
                 throw new CommandFailure(
@@ -43,14 +40,9 @@ public final class Settings {
         };
     }
 
-    /** What a node would find in these arguments; prints nothing. */
-    static LoadResult read(List<String> arguments, Environment environment) {
-        return read(arguments, environment, CoordinatorCheck.ofPlugins());
-    }
-
-    /** The same, and what a start would find in the files and directories that valid settings name. */
+    /** What a start would find in these arguments, and in the files and directories that they name; prints nothing. */
     public static LoadResult check(List<String> arguments, Environment environment) {
-        LoadResult result = read(arguments, environment);
+        LoadResult result = read(arguments, environment, CoordinatorCheck.ofPlugins());
         if (!(result instanceof LoadResult.Loaded(AgoraConfig config, List<ConfigProblem> warnings))) {
             return result;
         }

@@ -46,11 +46,6 @@ public record ConfigKey(
         return waitsFor.isEmpty();
     }
 
-    /** Name of the environment variable, such as {@code AGORA_CLUSTER_KEY}. */
-    String environmentName() {
-        return environmentName(name);
-    }
-
     /** The environment variable for the key of that name, such as {@code AGORA_CLUSTER_KEY}. */
     public static String environmentName(String name) {
         return "AGORA_" + name.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');

@@ -1,7 +1,7 @@
 package dev.agora.core.config.keys;
 
 import java.util.Locale;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,23 +13,23 @@ public final class Quantities {
     private Quantities() {}
 
     /** Milliseconds, empty when the text is no duration. */
-    public static OptionalLong millis(String text) {
+    public static Optional<Long> millis(String text) {
         return scaled(DURATION.matcher(text.strip().toLowerCase(Locale.ROOT)));
     }
 
     /** Bytes, empty when the text is no size. */
-    public static OptionalLong bytes(String text) {
+    public static Optional<Long> bytes(String text) {
         return scaled(SIZE.matcher(text.strip().toLowerCase(Locale.ROOT)));
     }
 
-    private static OptionalLong scaled(Matcher matcher) {
+    private static Optional<Long> scaled(Matcher matcher) {
         if (!matcher.matches()) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         long number = Long.parseLong(matcher.group(1));
         String unit = matcher.group(2);
         long factor = unit == null ? 1 : factor(unit);
-        return number > Long.MAX_VALUE / factor ? OptionalLong.empty() : OptionalLong.of(number * factor);
+        return number > Long.MAX_VALUE / factor ? Optional.empty() : Optional.of(number * factor);
     }
 
     private static long factor(String unit) {

@@ -30,7 +30,8 @@ public final class ReferencePage {
         String defaultValue = key.defaultValue().isEmpty() ? "–" : "`" + key.defaultValue() + "`";
         String effects = (key.tooLow().isEmpty() ? "" : " Too low: " + key.tooLow() + ".")
                 + (key.tooHigh().isEmpty() ? "" : " Too high: " + key.tooHigh() + ".");
-        return "| " + key.name() + " | " + older + " | `" + key.environmentName() + "` | " + defaultValue + " | "
+        return "| " + key.name() + " | " + older + " | `" + ConfigKey.environmentName(key.name()) + "` | "
+                + defaultValue + " | "
                 + key.allowed() + (key.secret() ? " (secret)" : "") + " | " + key.doc() + effects + noEffect(key)
                 + " |\n";
     }

@@ -6,7 +6,6 @@ import dev.agora.core.config.Secret;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /** Reads the settings of {@code acme.*}, and checks what must hold between them. Stateless. */
@@ -14,12 +13,12 @@ final class AcmeReader {
     private AcmeReader() {}
 
     /** @param hasFiles whether client listeners show the operator's files, whatever is ordered */
-    static AcmeConfig read(Values values, boolean hasFiles, List<ConfigProblem> warnings) {
+    static AcmeConfig read(Values values, boolean hasFiles) {
         AcmeConfig config = new AcmeConfig(
                 values.list("acme.names", String.class),
                 values.get("acme.directory", URI.class),
                 values.find("acme.email", String.class),
-                Challenge.of(values.string("acme.challenge")),
+                values.choice("acme.challenge", Challenge.class),
                 values.port("acme.http-port"),
                 values.path("acme.dns-hook"),
                 values.path("acme.trust"),
@@ -32,7 +31,7 @@ final class AcmeReader {
         if (!config.names().isEmpty()) {
             check(config, values);
             if (hasFiles) {
-                warnings.add(ConfigProblem.general(
+                values.warnings().add(ConfigProblem.general(
                         "acme.names is set, and clients of this node may be shown the files of tls.cert-path or jmap.cert-path all the same;"
                                 + " leave those out for the certificate that the cluster orders"));
             }
@@ -53,13 +52,7 @@ final class AcmeReader {
             values.refuse(
                     "acme.dns-hook", "is no program that this user may run; correct the path, or make it executable");
         }
-        if (config.trust().isPresent() && !Files.isReadable(config.trust().get())) {
-            values.refuse("acme.trust", "cannot be read; create the file, correct the path, or leave it out");
-        }
-        if (config.eabKid().isPresent() != config.eabHmacKey().isPresent()) {
-            String present = config.eabKid().isPresent() ? "acme.eab-kid" : "acme.eab-hmac-key";
-            values.refuse(
-                    present, "needs " + (config.eabKid().isPresent() ? "acme.eab-hmac-key" : "acme.eab-kid") + " too");
-        }
+        values.requireReadable("acme.trust");
+        values.requireBothOrNone("acme.eab-kid", "acme.eab-hmac-key");
     }
 }

@@ -117,9 +117,9 @@ public final class ConfigLoader {
         JmapConfig jmap = jmap(values, jmapTls);
         CoordinatorConfig coordinator = coordinator(values, given);
         Optional<TlsFiles> clientTls = relations.clientTls(jmapTls);
-        AcmeConfig acme = AcmeReader.read(values, clientTls.isPresent(), warnings);
+        AcmeConfig acme = AcmeReader.read(values, clientTls.isPresent());
         Optional<HostPort> smarthost = relations.smarthost();
-        warnings.addAll(relations.warnings());
+        warnings.addAll(values.warnings());
         warnings.addAll(WithoutEffect.warnings(given.values()));
         List<EffectiveSetting> effective = effective(
                 values,
@@ -167,11 +167,7 @@ public final class ConfigLoader {
                 values.duration("cluster.heartbeat"),
                 values.get("cluster.phi-suspect", Double.class),
                 values.get("cluster.phi-convict", Double.class),
-                switch (values.string("cluster.replica")) {
-                    case "none" -> ReplicaKind.NONE;
-                    case "read-only" -> ReplicaKind.READ_ONLY;
-                    default -> ReplicaKind.VOTER;
-                },
+                values.choice("cluster.replica", ReplicaKind.class),
                 values.find("cluster.zone", String.class),
                 roles(values));
     }
@@ -252,11 +248,7 @@ public final class ConfigLoader {
 
     private static MetricsConfig metrics(Values values) {
         return new MetricsConfig(
-                switch (values.string("metrics.readers")) {
-                    case "everyone" -> MetricsConfig.Readers.EVERYONE;
-                    case "nobody" -> MetricsConfig.Readers.NOBODY;
-                    default -> MetricsConfig.Readers.LOOPBACK;
-                },
+                values.choice("metrics.readers", MetricsConfig.Readers.class),
                 values.find("metrics.otlp-url", URI.class));
     }
 

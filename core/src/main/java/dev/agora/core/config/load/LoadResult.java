@@ -5,6 +5,9 @@ import java.util.List;
 
 /** The result of loading the settings. */
 public sealed interface LoadResult {
+    /** What is doubtful, and keeps no node from starting. */
+    List<ConfigProblem> warnings();
+
     /** Usable settings, with any warnings. */
     record Loaded(AgoraConfig config, List<ConfigProblem> warnings) implements LoadResult {
         /** Copies the list. */

@@ -9,7 +9,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,43 +27,16 @@ final class Relations {
             "imap.tls-port");
 
     private final Values values;
-    private final List<ConfigProblem> warnings = new ArrayList<>();
 
     Relations(Values values) {
         this.values = values;
     }
 
-    List<ConfigProblem> warnings() {
-        return warnings;
-    }
-
     /** Checks all that no derived value reports by itself. */
     void check() {
-        Duration heartbeat = values.duration("cluster.heartbeat");
-        atMost(
-                "cluster.phi-suspect",
-                values.get("cluster.phi-suspect", Double.class),
-                "cluster.phi-convict",
-                values.get("cluster.phi-convict", Double.class));
-        if (values.duration("raft.dead-voter-timeout").isPositive()
-                && values.duration("raft.dead-voter-timeout").compareTo(heartbeat.multipliedBy(10)) < 0) {
-            values.refuse(
-                    "raft.dead-voter-timeout",
-                    "must be 0 or at least ten times cluster.heartbeat (" + heartbeat.toMillis() + "ms)");
-        }
-        if (values.duration("raft.dead-voter-timeout").isPositive()
-                && values.duration("raft.dead-voter-timeout").compareTo(values.duration("raft.election-timeout")) < 0) {
-            values.refuse("raft.dead-voter-timeout", "must be 0 or longer than raft.election-timeout");
-        }
-        if (values.duration("rpc.timeout").compareTo(values.duration("rpc.inactivity-timeout")) >= 0) {
-            values.refuse(
-                    "rpc.timeout",
-                    "must be shorter than rpc.inactivity-timeout (" + values.text("rpc.inactivity-timeout") + ")");
-        }
+        timesFit();
         portsDiffer();
-        if (values.path("push.trust").filter(file -> !Files.isReadable(file)).isPresent()) {
-            values.refuse("push.trust", "cannot be read; create the file, correct the path, or leave it out");
-        }
+        values.requireReadable("push.trust");
         mailNeedsTrust();
         proxiesAreNamed();
         clusterNeedsKey();
@@ -73,17 +45,38 @@ final class Relations {
         urlHasNoLogin("acme.directory", "");
     }
 
+    private void timesFit() {
+        double convict = values.get("cluster.phi-convict", Double.class);
+        if (values.get("cluster.phi-suspect", Double.class) >= convict) {
+            values.refuse("cluster.phi-suspect", "must be less than cluster.phi-convict (" + convict + ")");
+        }
+        Duration heartbeat = values.duration("cluster.heartbeat");
+        Duration deadVoter = values.duration("raft.dead-voter-timeout");
+        if (deadVoter.isPositive() && deadVoter.compareTo(heartbeat.multipliedBy(10)) < 0) {
+            values.refuse(
+                    "raft.dead-voter-timeout",
+                    "must be 0 or at least ten times cluster.heartbeat (" + heartbeat.toMillis() + "ms)");
+        }
+        if (deadVoter.isPositive() && deadVoter.compareTo(values.duration("raft.election-timeout")) < 0) {
+            values.refuse("raft.dead-voter-timeout", "must be 0 or longer than raft.election-timeout");
+        }
+        if (values.duration("rpc.timeout").compareTo(values.duration("rpc.inactivity-timeout")) >= 0) {
+            values.refuse(
+                    "rpc.timeout",
+                    "must be shorter than rpc.inactivity-timeout (" + values.text("rpc.inactivity-timeout") + ")");
+        }
+    }
+
     private void urlHasNoLogin(String name, String remedy) {
-        values.raw(name)
-                .filter(raw -> values.find(name, URI.class).isPresent()
-                        && ValueParser.LOGIN.matcher(raw.value()).find())
-                .ifPresent(raw -> warnings.add(
-                        ConfigProblem.of(raw, "its user and password are not used; leave them out" + remedy)));
+        if (values.find(name, URI.class).isPresent()
+                && ValueParser.LOGIN.matcher(values.text(name)).find()) {
+            values.warn(name, "its user and password are not used; leave them out" + remedy);
+        }
     }
 
     /** Whoever may speak LMTP puts mail into mailboxes in any name. */
     private void mailNeedsTrust() {
-        boolean isOpen = !isLoopbackHost(values.string("lmtp.bind-addr"));
+        boolean isOpen = !isLoopback(values.string("lmtp.bind-addr"));
         if (isOpen && values.list("lmtp.trusted-ips", String.class).isEmpty()) {
             values.refuse(
                     "lmtp.bind-addr",
@@ -97,12 +90,6 @@ final class Relations {
             if (values.list(key, String.class).stream().anyMatch(range -> range.endsWith("/0"))) {
                 values.refuse(key, "lets everybody claim any address: name your proxies");
             }
-        }
-    }
-
-    private void atMost(String low, double lowValue, String high, double highValue) {
-        if (lowValue >= highValue) {
-            values.refuse(low, "must be less than " + high + " (" + highValue + ")");
         }
     }
 
@@ -137,17 +124,12 @@ final class Relations {
 
     private void clusterNeedsKey() {
         Optional<String> key = values.find("cluster.key", String.class);
-        key.flatMap(KeyStrength::weakness)
-                .ifPresent(
-                        weakness -> warnings.add(
-                                new ConfigProblem(
-                                        values.raw("cluster.key")
-                                                .map(raw -> raw.origin().toString())
-                                                .orElse(""),
-                                        "cluster.key",
-                                        Secrets.HIDDEN,
-                                        weakness
-                                                + "; whoever guesses it owns the cluster; 'agora cluster key generate' makes a good one")));
+        Optional<String> weakness = key.flatMap(KeyStrength::weakness);
+        if (weakness.isPresent()) {
+            String where = values.raw("cluster.key").orElseThrow().origin().toString();
+            String risk = "; whoever guesses it owns the cluster; 'agora cluster key generate' makes a good one";
+            values.warnings().add(new ConfigProblem(where, "cluster.key", Secrets.HIDDEN, weakness.get() + risk));
+        }
         boolean hasSeeds = values.find("cluster.seed-nodes", List.class).isPresent();
         if (hasSeeds && !values.wasSet("cluster.key")) {
             values.refuse("cluster.seed-nodes", "needs cluster.key (encryption-key) too, the same on all nodes");
@@ -163,7 +145,7 @@ final class Relations {
                         "cluster.seed-nodes",
                         "needs cluster.advertise-addr (rpc-advertise-addr) too: the address under which the others reach this node");
             } else if (key.isPresent()) {
-                warnings.add(ConfigProblem.general(
+                values.warnings().add(ConfigProblem.general(
                         "cluster.advertise-addr (rpc-advertise-addr) is not set: only nodes on this host can join"));
             }
         }
@@ -215,8 +197,7 @@ final class Relations {
     Optional<HostPort> smarthost() {
         List<HostPort> hosts = values.list("smtp.smarthost", HostPort.class);
         if (hosts.size() > 1) {
-            warnings.add(ConfigProblem.of(
-                    values.raw("smtp.smarthost").orElseThrow(), "only the first host is used; leave the others out"));
+            values.warn("smtp.smarthost", "only the first host is used; leave the others out");
         }
         return hosts.stream()
                 .findFirst()
@@ -236,8 +217,9 @@ final class Relations {
 
     /** JMAP's certificate; empty = self-signed. */
     Optional<TlsFiles> jmapTls() {
-        boolean lenient =
-                values.find("jmap.url", URI.class).map(Relations::isLoopback).orElse(false);
+        boolean lenient = values.find("jmap.url", URI.class)
+                .filter(url -> isLoopback(url.getHost()))
+                .isPresent();
         return certificate("jmap", lenient);
     }
 
@@ -250,51 +232,31 @@ final class Relations {
     private Optional<TlsFiles> certificate(String table, boolean lenient) {
         String certName = table + ".cert-path";
         String keyName = table + ".key-path";
-        Optional<Path> certificate = values.path(certName);
-        Optional<Path> key = values.path(keyName);
-        if (certificate.isPresent() != key.isPresent()) {
-            String present = certificate.isPresent() ? certName : keyName;
-            values.refuse(present, "needs " + (certificate.isPresent() ? keyName : certName) + " too");
+        if (!values.requireBothOrNone(certName, keyName)) {
             return Optional.empty();
         }
-        boolean certificateThere = present(certName, certificate, lenient);
-        boolean keyThere = present(keyName, key, lenient);
-        return certificateThere && keyThere && certificate.isPresent() && key.isPresent()
-                ? Optional.of(new TlsFiles(certificate.get(), key.get()))
-                : Optional.empty();
+        Optional<Path> certificate = readable(certName, lenient);
+        Optional<Path> key = readable(keyName, lenient);
+        return certificate.flatMap(chain -> key.map(file -> new TlsFiles(chain, file)));
     }
 
-    private boolean present(String name, Optional<Path> file, boolean lenient) {
-        if (file.isEmpty() || Files.isReadable(file.get())) {
-            return true;
+    private Optional<Path> readable(String name, boolean lenient) {
+        Optional<Path> file = values.path(name).filter(Files::isReadable);
+        if (file.isPresent()) {
+            return file;
         }
         if (lenient) {
-            warnings.add(values.raw(name)
-                    .map(raw -> ConfigProblem.of(
-                            raw, "is absent; as jmap.url is on this host, a self-signed certificate is used"))
-                    .orElseThrow());
+            values.warn(name, "is absent; as jmap.url is on this host, a self-signed certificate is used");
         } else {
             values.refuse(
                     name,
                     "cannot be read; create the file, correct the path, or leave it out for a self-signed certificate");
         }
-        return false;
+        return Optional.empty();
     }
 
-    private static boolean isLoopback(URI url) {
-        return isLoopbackHost(url.getHost().replaceAll("[\\[\\]]", ""));
-    }
-
-    private static boolean isLoopbackHost(String host) {
-        boolean literal = host.indexOf(':') >= 0 || host.matches("[0-9.]+");
-        return host.equals("localhost") || (literal && loopbackLiteral(host));
-    }
-
-    private static boolean loopbackLiteral(String host) {
-        try {
-            return InetAddress.ofLiteral(host).isLoopbackAddress();
-        } catch (IllegalArgumentException notAnAddress) {
-            return false;
-        }
+    private static boolean isLoopback(String host) {
+        return host.equals("localhost")
+                || ValueParser.literal(host).filter(InetAddress::isLoopbackAddress).isPresent();
     }
 }

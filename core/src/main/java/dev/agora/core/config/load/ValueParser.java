@@ -31,7 +31,7 @@ final class ValueParser {
     /** The value as the class that goes with the key's type. */
     static Optional<?> parse(ConfigKey key, String text) {
         return switch (key.type()) {
-            case TEXT -> lengthInRange(key, text) ? Optional.of(text) : Optional.empty();
+            case TEXT -> Optional.of(text).filter(_ -> !text.isEmpty() && inRange(key, text.length()));
             case NUMBER, PORT -> wholeNumber(text).filter(number -> inRange(key, number));
             case DECIMAL ->
                 DECIMAL.matcher(text).matches()
@@ -39,16 +39,8 @@ final class ValueParser {
                                 .filter(number -> number >= key.minimum() && number <= key.maximum())
                         : Optional.empty();
             case DURATION ->
-                Quantities.millis(text).stream()
-                        .boxed()
-                        .filter(millis -> inRange(key, millis))
-                        .map(Duration::ofMillis)
-                        .findFirst();
-            case SIZE ->
-                Quantities.bytes(text).stream()
-                        .boxed()
-                        .filter(bytes -> inRange(key, bytes))
-                        .findFirst();
+                Quantities.millis(text).filter(millis -> inRange(key, millis)).map(Duration::ofMillis);
+            case SIZE -> Quantities.bytes(text).filter(bytes -> inRange(key, bytes));
             case ADDRESS -> host(text);
             case HOST_PORTS -> each(text, ValueParser::hostPort);
             case HOST_NAMES -> hostNames(text);
@@ -58,10 +50,6 @@ final class ValueParser {
             case PATH -> text.isEmpty() || text.indexOf('\0') >= 0 ? Optional.empty() : Optional.of(text);
             case URL -> url(text);
         };
-    }
-
-    private static boolean lengthInRange(ConfigKey key, String text) {
-        return !text.isEmpty() && inRange(key, text.length());
     }
 
     private static boolean inRange(ConfigKey key, long number) {
@@ -77,19 +65,20 @@ final class ValueParser {
         boolean bracketed = text.startsWith("[") && text.endsWith("]");
         String bare = bracketed ? text.substring(1, text.length() - 1) : text;
         if (bare.indexOf(':') >= 0) {
-            return isLiteral(bare) ? Optional.of(bare) : Optional.empty();
+            return literal(bare).map(_ -> bare);
         }
         boolean dottedDigits = bare.matches("[0-9.]+");
         boolean valid = !bracketed
-                && (dottedDigits ? isLiteral(bare) : HOST_NAME.matcher(bare).matches());
+                && (dottedDigits ? literal(bare).isPresent() : HOST_NAME.matcher(bare).matches());
         return valid ? Optional.of(bare) : Optional.empty();
     }
 
-    private static boolean isLiteral(String text) {
+    /** The IP address that a text is; empty for a name. */
+    static Optional<InetAddress> literal(String text) {
         try {
-            return InetAddress.ofLiteral(text) != null;
+            return Optional.of(InetAddress.ofLiteral(text));
         } catch (IllegalArgumentException notLiteral) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -144,7 +133,7 @@ final class ValueParser {
         String address = slash < 0 ? entry : entry.substring(0, slash);
         // Java reads 10.1 as 10.0.0.1, which nobody means who names a range.
         boolean isInFull = address.indexOf(':') >= 0 || address.split("\\.", -1).length == 4;
-        if (!isInFull || !isLiteral(address)) {
+        if (!isInFull || literal(address).isEmpty()) {
             return false;
         }
         int bits = InetAddress.ofLiteral(address).getAddress().length * 8;

@@ -4,20 +4,23 @@ import dev.agora.core.config.PortSetting;
 import dev.agora.core.config.Secrets;
 import dev.agora.core.config.keys.ConfigKey;
 import dev.agora.core.config.keys.ConfigKeys;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The typed value of each setting, and the problems with the given values. Confined to one load. */
+/** The typed value of each setting, and the problems and doubts about the given values. Confined to one load. */
 final class Values {
     private final Map<String, Object> typed = new TreeMap<>();
     private final Map<String, String> texts = new TreeMap<>();
     private final Map<String, RawSetting> given;
     private final List<ConfigProblem> problems = new ArrayList<>();
+    private final List<ConfigProblem> warnings = new ArrayList<>();
     private final Path workingDirectory;
 
     Values(Map<String, RawSetting> given, Secrets secrets, Path workingDirectory) {
@@ -56,6 +59,10 @@ final class Values {
         return problems;
     }
 
+    List<ConfigProblem> warnings() {
+        return warnings;
+    }
+
     boolean wasSet(String name) {
         return given.containsKey(name);
     }
@@ -91,6 +98,11 @@ final class Values {
         return get(name, Duration.class);
     }
 
+    /** The constant that a word stands for, as {@code READ_ONLY} for {@code read-only}. */
+    <E extends Enum<E>> E choice(String name, Class<E> type) {
+        return Enum.valueOf(type, string(name).toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
     PortSetting port(String name) {
         return new PortSetting(number(name), wasSet(name));
     }
@@ -103,6 +115,28 @@ final class Values {
     <T> List<T> list(String name, Class<T> type) {
         List<?> list = find(name, List.class).orElse(List.of());
         return list.stream().<T>map(type::cast).toList();
+    }
+
+    /** Adds a warning about a value that was given. */
+    void warn(String name, String message) {
+        warnings.add(ConfigProblem.of(raw(name).orElseThrow(), message));
+    }
+
+    /** Refuses each of two settings without the other; returns whether both have a value. */
+    boolean requireBothOrNone(String one, String other) {
+        boolean hasOne = typed.containsKey(one);
+        boolean hasOther = typed.containsKey(other);
+        if (hasOne != hasOther) {
+            refuse(hasOne ? one : other, "needs " + (hasOne ? other : one) + " too");
+        }
+        return hasOne && hasOther;
+    }
+
+    /** Refuses the path of an optional file that cannot be read. */
+    void requireReadable(String name) {
+        if (path(name).filter(file -> !Files.isReadable(file)).isPresent()) {
+            refuse(name, "cannot be read; create the file, correct the path, or leave it out");
+        }
     }
 
     /** Adds a problem of a value that was read well but does not fit; blames its place when it was given. */
