@@ -26,7 +26,6 @@ import dev.agora.core.node.clients.Listeners;
 import dev.agora.core.node.clients.MailServices;
 import dev.agora.core.node.coordinator.BusPort;
 import dev.agora.core.node.coordinator.ClusterCoordinator;
-import dev.agora.core.node.coordinator.CoordinatorCheck;
 import dev.agora.core.node.keys.ClusterSecret;
 import dev.agora.core.node.keys.KeyFollower;
 import dev.agora.core.node.keys.NodeCertificate;
@@ -125,7 +124,6 @@ public final class NodeAssembly {
     private AgoraNode assemble() throws Exception {
         ClusterConfig cluster = config.cluster();
         StartChecks.require(config);
-        CoordinatorCheck.ofPlugins().require(config);
         DataDisk disk = DataDisk.of(config.dataPath());
         disk.awaitRoom();
         HostPort rpc = new HostPort(cluster.advertiseAddr(), cluster.rpcPort().number());

@@ -9,7 +9,6 @@ import dev.agora.core.config.keys.ConfigKeys;
 import dev.agora.core.config.load.ConfigProblem;
 import dev.agora.core.config.load.CoordinatorRules;
 import dev.agora.spi.CoordinatorException;
-import dev.agora.spi.CoordinatorException.Kind;
 import dev.agora.spi.CoordinatorProvider;
 import dev.agora.spi.CoordinatorSettings;
 import dev.agora.spi.PropertySpec;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,18 +41,6 @@ public final class CoordinatorCheck implements CoordinatorRules {
     /** Judges by the plug-ins of this process. */
     public static CoordinatorCheck ofPlugins() {
         return new CoordinatorCheck(CoordinatorListing::find);
-    }
-
-    /** Fails unless the settings let a node start. @throws CoordinatorException of kind CONFIG with all that does not */
-    public void require(AgoraConfig config) {
-        List<ConfigProblem> problems = refusals(config);
-        if (!problems.isEmpty()) {
-            throw new CoordinatorException(
-                    Kind.CONFIG,
-                    "INVALID_SETTINGS",
-                    "the coordinator's settings do not fit:\n  "
-                            + problems.stream().map(Object::toString).collect(Collectors.joining("\n  ")));
-        }
     }
 
     /** What keeps a node from starting: all problems but the faults of a plug-in, without which the node runs. */
@@ -96,7 +82,7 @@ public final class CoordinatorCheck implements CoordinatorRules {
                     .distinct()
                     .toList();
         } catch (CoordinatorException wrong) {
-            return List.of(new ConfigProblem("", "", "", wrong.getMessage()));
+            return List.of(ConfigProblem.general(wrong.getMessage()));
         }
     }
 

@@ -1,13 +1,10 @@
 package dev.agora.core.node.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.bus.CoordinatorLoader;
-import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.load.ConfigLoader;
 import dev.agora.core.config.load.LoadResult;
-import dev.agora.core.node.NodeAssembly;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorContext;
 import dev.agora.spi.CoordinatorException;
@@ -240,27 +237,6 @@ class CoordinatorCheckTest {
 
         plugins.add(new Post("Post", context -> {}));
         assertThat(problems()).singleElement().asString().contains("two coordinators have the type 'Post'");
-    }
-
-    @Test
-    void startsNoNodeAndTouchesNoDirectoryWithSettingsThatDoNotFit() {
-        Path data = directory.resolve("data");
-        LoadResult unchecked = ConfigLoader.load(
-                List.of(
-                        "--data.path=" + data,
-                        "--cluster.rpc-port=0",
-                        "--coordinator.@type=Default",
-                        "--coordinator.lease=5s"),
-                Map.of(),
-                directory,
-                _ -> List.of());
-        AgoraConfig config = ((LoadResult.Loaded) unchecked).config();
-
-        assertThatThrownBy(() -> NodeAssembly.start(config))
-                .isInstanceOf(CoordinatorException.class)
-                .hasMessageContaining("coordinator.lease")
-                .hasMessageContaining("takes no fields");
-        assertThat(data).doesNotExist();
     }
 
     @Test
