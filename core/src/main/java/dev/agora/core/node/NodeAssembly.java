@@ -310,7 +310,6 @@ public final class NodeAssembly {
                         security.tokens(),
                         around(replication),
                         sessions,
-                        security.blocking()::protocolBroken,
                         writer::isolation,
                         security.blocking(),
                         security.jmapTls()));

@@ -5,7 +5,6 @@ import dev.agora.core.config.Origin;
 import dev.agora.core.config.Secret;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.TrustAnchors;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.node.security.ClientCertificates;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.DirectoryCheck;
@@ -48,8 +47,7 @@ public final class StartChecks {
                     FEW_FILES);
         }
         requireData(config);
-        RpcPortCheck.requireFree(new HostPort(
-                config.cluster().bindAddr(), config.cluster().rpcPort().number()));
+        RpcPortCheck.requireFree(config.cluster().rpcListen());
     }
 
     /** Why a start would refuse the data directory, keys and certificates. Changes nothing and tries no port, so a node may run meanwhile. */

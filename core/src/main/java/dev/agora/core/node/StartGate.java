@@ -7,7 +7,7 @@ import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 
 /**
  * Holds a starting node until gossip has said whether it may run: no other live process with its node id, and no other cluster where its seeds
@@ -34,14 +34,6 @@ final class StartGate {
         this.fit = fit;
     }
 
-    /** Whether the node must wait or may start. */
-    enum Verdict {
-        /** Not known yet. */
-        WAIT,
-        /** The node may start. */
-        PASS
-    }
-
     /** Returns when the node may go on. @throws IllegalStateException when it must not run, with the reason and the remedy */
     void pass(GossipMembership membership, NodeAlarms alarms) {
         try {
@@ -54,12 +46,12 @@ final class StartGate {
 
     private void await(GossipMembership membership, NodeAlarms alarms) {
         long begin = ticker.nanos();
-        Supplier<Verdict> now = () -> judge(
+        BooleanSupplier mayStart = () -> mayStart(
                 membership.view(),
                 membership.isEstablished(),
                 alarms.refusal(),
                 Duration.ofNanos(ticker.nanos() - begin));
-        while (now.get() == Verdict.WAIT) {
+        while (!mayStart.getAsBoolean()) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new IllegalStateException("interrupted while it waited for the other nodes' verdict");
             }
@@ -67,18 +59,18 @@ final class StartGate {
         }
     }
 
-    /** Decides. @throws IllegalStateException when the node must not run */
-    Verdict judge(MembershipView view, boolean established, Optional<String> refusal, Duration waited) {
+    /** False while that is not known yet. @throws IllegalStateException when the node must not run */
+    boolean mayStart(MembershipView view, boolean established, Optional<String> refusal, Duration waited) {
         refusal.or(() -> fit.refusal(view)).ifPresent(reason -> {
             throw new IllegalStateException(reason);
         });
         if (!hasSeeds) {
-            return Verdict.PASS;
+            return true;
         }
         if (view.withOtherClusters().live().size() < 2) {
-            return waited.compareTo(NOBODY_LIMIT) < 0 ? Verdict.WAIT : Verdict.PASS;
+            return waited.compareTo(NOBODY_LIMIT) >= 0;
         }
         boolean known = established && (!fit.isOpen(view) || waited.compareTo(NOBODY_LIMIT) >= 0);
-        return known || waited.compareTo(verdictLimit) >= 0 ? Verdict.PASS : Verdict.WAIT;
+        return known || waited.compareTo(verdictLimit) >= 0;
     }
 }

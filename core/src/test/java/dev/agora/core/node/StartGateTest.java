@@ -52,29 +52,29 @@ class StartGateTest {
 
     @Test
     void nodeWithoutSeedsPassesAtOnce() throws IOException {
-        assertThat(gate(false).judge(alone(), false, Optional.empty(), Duration.ZERO))
-                .isEqualTo(StartGate.Verdict.PASS);
+        assertThat(gate(false).mayStart(alone(), false, Optional.empty(), Duration.ZERO))
+                .isTrue();
     }
 
     @Test
     void nodeWithSeedsWaitsForTheMembersVerdictOnItsId() throws IOException {
         StartGate gate = gate(true);
 
-        assertThat(gate.judge(alone(), false, Optional.empty(), SOON)).isEqualTo(StartGate.Verdict.WAIT);
-        assertThat(gate.judge(pair(), false, Optional.empty(), SOON)).isEqualTo(StartGate.Verdict.WAIT);
-        assertThat(gate.judge(pair(), true, Optional.empty(), SOON)).isEqualTo(StartGate.Verdict.PASS);
+        assertThat(gate.mayStart(alone(), false, Optional.empty(), SOON)).isFalse();
+        assertThat(gate.mayStart(pair(), false, Optional.empty(), SOON)).isFalse();
+        assertThat(gate.mayStart(pair(), true, Optional.empty(), SOON)).isTrue();
     }
 
     @Test
     void waitIsBounded() throws IOException {
         StartGate gate = gate(true);
 
-        assertThat(gate.judge(alone(), false, Optional.empty(), StartGate.NOBODY_LIMIT))
-                .isEqualTo(StartGate.Verdict.PASS);
-        assertThat(gate.judge(pair(), false, Optional.empty(), StartGate.NOBODY_LIMIT))
-                .isEqualTo(StartGate.Verdict.WAIT);
-        assertThat(gate.judge(pair(), false, Optional.empty(), Duration.ofSeconds(11)))
-                .isEqualTo(StartGate.Verdict.PASS);
+        assertThat(gate.mayStart(alone(), false, Optional.empty(), StartGate.NOBODY_LIMIT))
+                .isTrue();
+        assertThat(gate.mayStart(pair(), false, Optional.empty(), StartGate.NOBODY_LIMIT))
+                .isFalse();
+        assertThat(gate.mayStart(pair(), false, Optional.empty(), Duration.ofSeconds(11)))
+                .isTrue();
     }
 
     @Test
@@ -82,7 +82,7 @@ class StartGateTest {
         NodeAlarms alarms = new NodeAlarms(new NodeId(1), new AgoraNode(new Closing()));
         alarms.duplicateNodeId(RANDOM.bootId(), new HostPort("10.0.0.7", 7911), false);
 
-        assertThatThrownBy(() -> gate(true).judge(pair(), true, alarms.refusal(), SOON))
+        assertThatThrownBy(() -> gate(true).mayStart(pair(), true, alarms.refusal(), SOON))
                 .hasMessageContaining("node id 1 is taken")
                 .hasMessageContaining("10.0.0.7:7911")
                 .hasMessageContaining("cluster.node-id");

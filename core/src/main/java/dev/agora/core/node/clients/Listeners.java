@@ -1,6 +1,7 @@
 package dev.agora.core.node.clients;
 
 import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.config.JmapConfig;
 import dev.agora.core.push.Pushers;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
@@ -8,14 +9,15 @@ import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AddressBlocking;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.Authenticator;
-import dev.agora.core.security.ProtocolWatch;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.http.HttpServer;
 import dev.agora.core.wire.imap.ImapServer;
 import dev.agora.core.wire.imap.execute.ImapServices;
 import dev.agora.core.wire.jmap.JmapService;
 import dev.agora.core.wire.lmtp.LmtpServer;
+import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.TlsContextSource;
+import dev.agora.core.wire.setup.ClientSetup;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -44,7 +46,7 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
                                 services.mail.indexes(),
                                 services.authenticator,
                                 services.sessions,
-                                services.watch,
+                                services.blocking::protocolBroken,
                                 services.isolation,
                                 config.reads().serveReadsWhenIsolated(),
                                 sources),
@@ -52,12 +54,38 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
         imap.admit(services.blocking::mayConnect);
         imap.behind(AddressRanges.parse(config.proxy().imapIps()));
         imap.probe();
-        HttpServer jmap = JmapListener.prepare(config, closing, sources, services);
+        HttpServer jmap = jmapServer(config, closing, sources, services);
         jmap.admit(services.blocking::mayConnect);
         jmap.behind(AddressRanges.parse(config.proxy().jmapIps()));
         jmap.behindHttp(AddressRanges.parse(config.proxy().httpIps()));
         jmap.probe();
         return new Listeners(lmtp, imap, jmap, services.mail.pushers());
+    }
+
+    private static HttpServer jmapServer(AgoraConfig config, Closing closing, Sources sources, Services services) {
+        JmapConfig jmap = config.jmap();
+        JmapService service = new JmapService(
+                jmap,
+                new JmapService.Services(
+                        services.mail.objects(),
+                        services.mail.query(),
+                        services.mail.outgoing(),
+                        services.mail.pushers(),
+                        services.mail.pushKey(),
+                        services.authenticator,
+                        services.tokens,
+                        services.sessions,
+                        services.cluster,
+                        sources));
+        HttpServer server = new HttpServer(
+                ListenerConfig.of("jmap", jmap.bindAddr(), jmap.port(), true, "jmap.port"),
+                services.jmapTls,
+                new ClientSetup(jmap.url(), config.imap().tlsPort().number(), service),
+                services.blocking::protocolBroken,
+                sources);
+        closing.add("JMAP", server);
+        closing.<AutoCloseable>add("JMAP writes", service::drain);
+        return server;
     }
 
     /** Listens, from now on. @throws dev.agora.core.wire.net.ListenException when a port that was set cannot be bound */
@@ -92,7 +120,6 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
             AccessTokens tokens,
             JmapService.Cluster cluster,
             Sessions sessions,
-            ProtocolWatch watch,
             Supplier<Optional<String>> isolation,
             AddressBlocking blocking,
             TlsContextSource jmapTls) {}

@@ -4,7 +4,6 @@ import dev.agora.core.config.ClusterConfig;
 import dev.agora.core.model.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import org.slf4j.Logger;
@@ -19,12 +18,13 @@ public final class BusPort {
     /** The advertised host with {@code cluster.bus-port}, or with a free port when that is 0. */
     public static HostPort of(ClusterConfig cluster) throws IOException {
         int port = cluster.busPort().number();
-        if (port != 0) {
-            return new HostPort(cluster.advertiseAddr(), port);
-        }
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.bind(new InetSocketAddress(0));
-            return new HostPort(cluster.advertiseAddr(), probe.getLocalPort());
+        return new HostPort(cluster.advertiseAddr(), port == 0 ? free() : port);
+    }
+
+    /** A port that nobody listens on now. */
+    static int free() throws IOException {
+        try (ServerSocket probe = new ServerSocket(0)) {
+            return probe.getLocalPort();
         }
     }
 

@@ -20,7 +20,6 @@ import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
 import dev.agora.spi.PeerAddress;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,9 +91,7 @@ public record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follo
 
     /** A free port on the loopback address, which each node's certificate has. */
     private static PeerAddress end(NodeId node) throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return new PeerAddress(node.value(), "127.0.0.1", socket.getLocalPort());
-        }
+        return new PeerAddress(node.value(), "127.0.0.1", BusPort.free());
     }
 
     /** The fields of a value as they may be shown. */

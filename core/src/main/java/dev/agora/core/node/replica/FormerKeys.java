@@ -13,13 +13,11 @@ import java.time.Duration;
 public final class FormerKeys {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private final StoreSecret secret;
     private final Replication replication;
     private final OperationWriter writer;
     private final Lane lane = new Lane("former-keys");
 
     private FormerKeys(Replication replication, OperationWriter writer) {
-        this.secret = replication.secret();
         this.replication = replication;
         this.writer = writer;
     }
@@ -28,12 +26,12 @@ public final class FormerKeys {
     public static Lane start(Replication replication, OperationWriter writer) {
         FormerKeys keys = new FormerKeys(replication, writer);
         replication.raft().readiness().listen(_ -> keys.look());
-        keys.secret.cluster().keychain().listen(_ -> keys.look());
+        replication.secret().cluster().keychain().listen(_ -> keys.look());
         return keys.lane;
     }
 
     private void look() {
-        if (secret.hasFormerKeys()) {
+        if (replication.secret().hasFormerKeys()) {
             lane.retry(PAUSE, this::give);
         }
     }
@@ -46,7 +44,7 @@ public final class FormerKeys {
         if (!writer.catchUp()) {
             return false;
         }
-        var missing = secret.sealMissing(replication.served());
+        var missing = replication.secret().sealMissing(replication.served());
         missing.ifPresent(keys -> writer.write(new Command.PutSetting(StoreSecret.FORMER, keys)));
         return missing.isEmpty();
     }
