@@ -5,7 +5,7 @@ import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
-import java.util.Objects;
+import java.util.List;
 
 /**
  * The positions that entries may have given out which were lost when an epoch began. A client that names one knows changes that no longer exist, and must
@@ -44,15 +44,12 @@ public final class LostPositions {
 
     /** An epoch gets its floor with its first operation, and may end without one. */
     private static long firstAfter(StateReader state, long epoch, long index) {
-        long[] first = {Long.MAX_VALUE};
-        state.scan(Table.FLOORS, Keys.floor(epoch), Keys.floor(Long.MAX_VALUE), (_, floor) -> {
-            first[0] = Keys.number(floor) + index * Position.OPERATIONS_PER_ENTRY;
-            return false;
-        });
-        return first[0];
+        List<Long> floors = state.list(
+                Table.FLOORS, Keys.floor(epoch), Keys.floor(Long.MAX_VALUE), 1, (_, floor) -> Keys.number(floor));
+        return floors.isEmpty() ? Long.MAX_VALUE : floors.getFirst() + index * Position.OPERATIONS_PER_ENTRY;
     }
 
     private static ByteBuffer row(StateReader state) {
-        return ByteBuffer.wrap(Objects.requireNonNullElse(state.get(Table.META, Keys.LOST_POSITIONS), new byte[0]));
+        return ByteBuffer.wrap(state.find(Table.META, Keys.LOST_POSITIONS).orElse(new byte[0]));
     }
 }

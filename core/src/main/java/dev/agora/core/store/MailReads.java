@@ -44,6 +44,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
@@ -82,14 +83,12 @@ public final class MailReads {
 
     /** An account by id. */
     public Optional<StoredAccount> account(AccountId id) {
-        byte[] row = state.get(Table.ACCOUNTS, Keys.account(id));
-        return row == null ? Optional.empty() : Optional.of(RowCodec.account(id, row));
+        return state.find(Table.ACCOUNTS, Keys.account(id)).map(row -> RowCodec.account(id, row));
     }
 
     /** An account by its address or an alias, in lower case. */
     public Optional<StoredAccount> account(String address) {
-        byte[] id = state.get(Table.ADDRESSES, Keys.text(address));
-        return id == null ? Optional.empty() : account(new AccountId(Keys.number(id)));
+        return state.find(Table.ADDRESSES, Keys.text(address)).flatMap(id -> account(new AccountId(Keys.number(id))));
     }
 
     /** Whether there is any account. */
@@ -109,12 +108,10 @@ public final class MailReads {
 
     /** A part of each account, in ascending order of id; the rest of its row is not kept. */
     public <T> List<T> ofEachAccount(Function<StoredAccount, T> part) {
-        List<T> parts = new ArrayList<>();
-        state.scanPrefix(
+        return state.list(
                 Table.ACCOUNTS,
                 new byte[0],
-                (key, row) -> parts.add(part.apply(RowCodec.account(new AccountId(Keys.number(key)), row))));
-        return parts;
+                (key, row) -> part.apply(RowCodec.account(new AccountId(Keys.number(key)), row)));
     }
 
     /** A page of the accounts whose address or alias has a text, in ascending order of that name. */
@@ -129,10 +126,9 @@ public final class MailReads {
 
     /** A mailbox by id. */
     public Optional<StoredMailbox> mailbox(AccountId account, MailboxId id) {
-        byte[] row = state.get(Table.MAILBOXES, Keys.mailbox(account, id));
-        return row == null
-                ? Optional.empty()
-                : Optional.of(RowCodec.mailbox(id, row)).filter(mailbox -> !mailbox.isDropped());
+        return state.find(Table.MAILBOXES, Keys.mailbox(account, id))
+                .map(row -> RowCodec.mailbox(id, row))
+                .filter(mailbox -> !mailbox.isDropped());
     }
 
     /** A mailbox by its canonical full name. */
@@ -183,20 +179,15 @@ public final class MailReads {
 
     /** All mailboxes of an account in ascending order of id, without their keywords: do not write them back. */
     public List<StoredMailbox> mailboxes(AccountId account) {
-        List<StoredMailbox> mailboxes = new ArrayList<>();
-        state.scanPrefix(
-                Table.MAILBOXES,
-                Keys.account(account),
-                (key, row) -> mailboxes.add(RowCodec.listedMailbox(Keys.mailboxOf(key), row)));
+        List<StoredMailbox> mailboxes = state.list(
+                Table.MAILBOXES, Keys.account(account), (key, row) -> RowCodec.listedMailbox(Keys.mailboxOf(key), row));
         mailboxes.removeIf(StoredMailbox::isDropped);
         return mailboxes;
     }
 
     /** What clients attached to an account's mailboxes and to itself, with what was removed lately. */
     public List<Metadata> metadata(AccountId account) {
-        List<Metadata> entries = new ArrayList<>();
-        state.scanPrefix(
-                Table.METADATA, Keys.account(account), (key, row) -> entries.add(MetadataCodec.decode(key, row)));
+        List<Metadata> entries = state.list(Table.METADATA, Keys.account(account), MetadataCodec::decode);
         entries.removeIf(entry -> entry.name().equals(Metadata.MARK));
         return entries;
     }
@@ -215,9 +206,7 @@ public final class MailReads {
 
     /** Subscribed names that no mailbox has, ascending. */
     public List<String> danglingSubscriptions(AccountId account) {
-        List<String> names = new ArrayList<>();
-        state.scanPrefix(Table.SUBSCRIPTIONS, Keys.account(account), (key, value) -> names.add(Keys.subscribedIn(key)));
-        return names;
+        return state.list(Table.SUBSCRIPTIONS, Keys.account(account), (key, _) -> Keys.subscribedIn(key));
     }
 
     /** The lowest position that an entry after {@code index} can have given. */
@@ -239,7 +228,7 @@ public final class MailReads {
 
     /** The bytes of a blob that is a row; empty of one that is a file, or is damaged beyond repair. */
     public Optional<byte[]> blob(BlobId blob) {
-        return Optional.ofNullable(state.get(Table.BLOBS, Keys.blob(blob)));
+        return state.find(Table.BLOBS, Keys.blob(blob));
     }
 
     /** The same of several blobs, in their order. */
@@ -260,8 +249,7 @@ public final class MailReads {
     /** A blob that is a file of each replica. */
     public Optional<LargeBlob> largeBlob(BlobId blob) {
         byte[] key = Keys.blob(blob);
-        byte[] row = state.get(Table.LARGE_BLOBS, key);
-        return row == null ? Optional.empty() : Optional.of(LargeBlob.decode(key, row));
+        return state.find(Table.LARGE_BLOBS, key).map(row -> LargeBlob.decode(key, row));
     }
 
     /** Visits all large blobs in ascending order of digest. */
@@ -274,40 +262,30 @@ public final class MailReads {
 
     /** Large blobs in ascending order of digest, behind {@code after} (empty for the first ones), at most {@code most}. */
     public List<LargeBlob> largeBlobsAfter(byte[] after, int most) {
-        List<LargeBlob> blobs = new ArrayList<>();
-        state.scan(Table.LARGE_BLOBS, after, Keys.after(new byte[0]), (key, row) -> {
-            if (!Arrays.equals(key, after)) {
-                blobs.add(LargeBlob.decode(key, row));
-            }
-            return blobs.size() < most;
-        });
-        return blobs;
+        byte[] next = Arrays.copyOf(after, after.length + 1);
+        return state.list(Table.LARGE_BLOBS, next, Keys.after(new byte[0]), most, LargeBlob::decode);
     }
 
-    /** Whether messages or uploads wait to be purged, see {@link #scanDue}. */
+    /** Whether messages or uploads wait to be purged, see {@link #due}. */
     public boolean hasDue(long millis) {
         long now = time().toEpochMilli();
-        return !scanDue(Table.DUE, millis, now, (_, _) -> false)
-                || !scanDue(Table.UPLOADS, millis, now, (_, _) -> false);
+        byte[] first = new byte[0];
+        return !due(Table.DUE, first, millis, now, 1).isEmpty()
+                || !due(Table.UPLOADS, first, millis, now, 1).isEmpty();
     }
 
     /**
-     * Visits the rows of {@link Table#DUE} or {@link Table#UPLOADS} from before {@code millis}, then those from after {@code now}: they were written while
-     * clocks were ahead, and their time might not come for years. Returns false when the visitor ended the scan.
+     * The first {@code most} rows of {@link Table#DUE} or {@link Table#UPLOADS} from a key on that lie before {@code millis}, then those from after {@code now}:
+     * they were written while clocks were ahead, and their time might not come for years.
      */
-    public boolean scanDue(Table table, long millis, long now, StateReader.RowVisitor visitor) {
-        return scanDue(table, new byte[0], millis, now, visitor);
-    }
-
-    /** The same from a key on, which lies before {@code millis}. */
-    public boolean scanDue(Table table, byte[] from, long millis, long now, StateReader.RowVisitor visitor) {
-        boolean[] goesOn = {true};
-        StateReader.RowVisitor watched = (key, value) -> goesOn[0] = visitor.row(key, value);
-        state.scan(table, from, Keys.number(Math.max(0, millis)), watched);
-        if (goesOn[0]) {
-            state.scan(table, Keys.number(Math.max(millis, now + 1)), Keys.after(new byte[0]), watched);
+    public List<Map.Entry<byte[], byte[]>> due(Table table, byte[] from, long millis, long now, int most) {
+        List<Map.Entry<byte[], byte[]>> rows =
+                state.list(table, from, Keys.number(Math.max(0, millis)), most, Map::entry);
+        if (rows.size() < most) {
+            byte[] ahead = Keys.number(Math.max(millis, now + 1));
+            rows.addAll(state.list(table, ahead, Keys.after(new byte[0]), most - rows.size(), Map::entry));
         }
-        return goesOn[0];
+        return rows;
     }
 
     /** Octets that an account uploaded lately and has not imported as messages. */
@@ -322,11 +300,9 @@ public final class MailReads {
 
     /** The small objects of a kind in ascending order of id. */
     public List<StoredObject> objects(AccountId account, ObjectKind kind) {
-        List<StoredObject> objects = new ArrayList<>();
         byte[] first = Keys.object(account, kind, ObjectChange.ONLY);
         byte[] end = Keys.after(Arrays.copyOf(first, Long.BYTES + 1));
-        state.scan(Table.OBJECTS, first, end, (key, row) -> objects.add(ObjectCodec.object(key, row)));
-        return objects;
+        return state.list(Table.OBJECTS, first, end, Integer.MAX_VALUE, ObjectCodec::object);
     }
 
     /** One small object; no object has the id 0. */
@@ -338,14 +314,9 @@ public final class MailReads {
 
     /** Objects of a type that changed after a position, in the order of their last change; at most {@code most}. */
     public List<StoredChange> changes(AccountId account, ChangeType type, Position since, int most) {
-        List<StoredChange> changes = new ArrayList<>();
         byte[] from = Keys.change(account, type, new Position(Math.min(since.value(), Long.MAX_VALUE - 1) + 1), 0);
         byte[] prefix = Arrays.copyOf(from, Long.BYTES + 1);
-        state.scan(Table.CHANGES, from, Keys.after(prefix), (key, value) -> {
-            changes.add(StoredChange.of(key, value));
-            return changes.size() < most;
-        });
-        return changes;
+        return state.list(Table.CHANGES, from, Keys.after(prefix), most, StoredChange::of);
     }
 
     /** Up to {@code most} tombstones of changes after one position, up to and with another one. */
@@ -382,14 +353,12 @@ public final class MailReads {
 
     /** Position of the latest destroyed object of a type whose tombstone was removed: who knows less than that cannot learn all changes. */
     public Position forgotten(AccountId account, ChangeType type) {
-        byte[] mark = state.get(Table.CHANGES, Keys.change(account, type, Position.NONE, 0));
-        return mark == null ? Position.NONE : new Position(Keys.number(mark));
+        return new Position(state.number(Table.CHANGES, Keys.change(account, type, Position.NONE, 0)));
     }
 
     /** When a message with this fingerprint was stored, if that was in the last days. */
     public Optional<Instant> remembered(byte[] fingerprint) {
-        return Optional.ofNullable(state.get(Table.DELIVERIES, fingerprint))
-                .map(millis -> Instant.ofEpochMilli(Keys.number(millis)));
+        return state.find(Table.DELIVERIES, fingerprint).map(millis -> Instant.ofEpochMilli(Keys.number(millis)));
     }
 
     /** Whether a message with this fingerprint was stored in the last days. */
@@ -399,15 +368,10 @@ public final class MailReads {
 
     /** Jobs that are not at their end. */
     public List<OpenJob> jobs() {
-        List<OpenJob> jobs = new ArrayList<>();
-        state.scanPrefix(Table.JOBS, new byte[0], (key, row) -> {
-            byte[] progress = state.get(Table.JOB_PROGRESS, key);
-            return jobs.add(new OpenJob(
-                    Keys.operationOf(key),
-                    JobCodec.job(row).account(),
-                    Arrays.hashCode(progress == null ? row : progress)));
+        return state.list(Table.JOBS, new byte[0], (key, row) -> {
+            int mark = Arrays.hashCode(state.find(Table.JOB_PROGRESS, key).orElse(row));
+            return new OpenJob(Keys.operationOf(key), JobCodec.job(row).account(), mark);
         });
-        return jobs;
     }
 
     /** A job, named by the operation that began it; {@code mark} is another number after each step. */
@@ -416,8 +380,7 @@ public final class MailReads {
     /** A task that one node of the cluster runs; empty before the first one claimed it. */
     public Optional<StoredTask> task(String name) {
         byte[] key = Keys.task(name);
-        byte[] row = state.get(Table.META, key);
-        return row == null ? Optional.empty() : Optional.of(TaskCodec.decode(key, row));
+        return state.find(Table.META, key).map(row -> TaskCodec.decode(key, row));
     }
 
     /** Command time of the last entry. */
@@ -427,7 +390,7 @@ public final class MailReads {
 
     /** A setting's value. */
     public Optional<byte[]> setting(String key) {
-        return Optional.ofNullable(state.get(Table.SETTINGS, Keys.text(key)));
+        return state.find(Table.SETTINGS, Keys.text(key));
     }
 
     /** Settings whose keys begin so, by key, ascending. */
@@ -447,17 +410,13 @@ public final class MailReads {
 
     /** The last word on each range of addresses. */
     public List<BlockChange> blocks() {
-        List<BlockChange> blocks = new ArrayList<>();
-        state.scanPrefix(Table.BLOCKS, new byte[0], (key, row) -> blocks.add(BlockCodec.decode(row)));
-        return blocks;
+        return state.list(Table.BLOCKS, new byte[0], (_, row) -> BlockCodec.decode(row));
     }
 
     /** What became of an operation, while it is remembered. */
     public Optional<Applied> operation(OperationId id) {
-        byte[] row = state.get(Table.OPERATIONS, Keys.operation(id));
-        return row == null
-                ? Optional.empty()
-                : Optional.of(ResultCodec.applied(
-                        RowCodec.open(OperationRow.parser(), row).getApplied()));
+        return state.find(Table.OPERATIONS, Keys.operation(id))
+                .map(row -> RowCodec.open(OperationRow.parser(), row).getApplied())
+                .map(ResultCodec::applied);
     }
 }

@@ -64,8 +64,7 @@ public final class MessageReads {
 
     /** A message, also one that was removed and is not purged. */
     public Optional<StoredEmail> email(EmailId id) {
-        byte[] row = state.get(Table.EMAILS, Keys.email(account, id));
-        return row == null ? Optional.empty() : Optional.of(EmailCodec.email(id, row));
+        return state.find(Table.EMAILS, Keys.email(account, id)).map(row -> EmailCodec.email(id, row));
     }
 
     /** The message that has, or had, a UID. */
@@ -180,12 +179,9 @@ public final class MessageReads {
 
     /** Messages in ascending order of id, from {@code first} on, at most {@code most}. */
     public List<StoredEmail> from(EmailId first, int most) {
-        List<StoredEmail> emails = new ArrayList<>();
-        state.scan(Table.EMAILS, Keys.email(account, first), Keys.after(Keys.account(account)), (key, row) -> {
-            emails.add(EmailCodec.email(Keys.emailOf(key), row));
-            return emails.size() < most;
-        });
-        return emails;
+        byte[] from = Keys.email(account, first);
+        byte[] end = Keys.after(Keys.account(account));
+        return state.list(Table.EMAILS, from, end, most, (key, row) -> EmailCodec.email(Keys.emailOf(key), row));
     }
 
     /** Messages by their ids, in that order; those that do not exist any more are left out. */

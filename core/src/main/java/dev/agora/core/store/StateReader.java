@@ -4,12 +4,19 @@ import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the state as of one moment. Keys are ordered as unsigned bytes. Arrays handed out belong to the caller, who must not change them. */
 public interface StateReader {
     /** The value of a key, null when absent. */
     byte @Nullable [] get(Table table, byte[] key);
+
+    /** The same, empty when absent. */
+    default Optional<byte[]> find(Table table, byte[] key) {
+        return Optional.ofNullable(get(table, key));
+    }
 
     /** The number that is stored under a key, 0 when absent. */
     default long number(Table table, byte[] key) {
@@ -32,6 +39,18 @@ public interface StateReader {
         scan(table, prefix, Keys.after(prefix), visitor);
     }
 
+    /** The first {@code most} rows with {@code from <= key < to}, as {@code decode} makes them of key and value; {@code most} is at least 1. */
+    default <T> List<T> list(Table table, byte[] from, byte[] to, int most, BiFunction<byte[], byte[], T> decode) {
+        List<T> rows = new ArrayList<>();
+        scan(table, from, to, (key, value) -> rows.add(decode.apply(key, value)) && rows.size() < most);
+        return rows;
+    }
+
+    /** The same for all rows whose key begins with {@code prefix}. */
+    default <T> List<T> list(Table table, byte[] prefix, BiFunction<byte[], byte[], T> decode) {
+        return list(table, prefix, Keys.after(prefix), Integer.MAX_VALUE, decode);
+    }
+
     /** Whether no key begins with {@code prefix}. */
     default boolean isEmpty(Table table, byte[] prefix) {
         return isEmpty(table, prefix, Keys.after(prefix));
@@ -39,12 +58,7 @@ public interface StateReader {
 
     /** Whether there is no key with {@code from <= key < to}. */
     default boolean isEmpty(Table table, byte[] from, byte[] to) {
-        boolean[] isEmpty = {true};
-        scan(table, from, to, (key, value) -> {
-            isEmpty[0] = false;
-            return false;
-        });
-        return isEmpty[0];
+        return list(table, from, to, 1, (key, _) -> key).isEmpty();
     }
 
     /** Takes one row; returns whether to go on. */

@@ -11,7 +11,6 @@ import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,12 +51,7 @@ final class AccountRemoval {
         byte[] from = progress == null ? prefix : Arrays.copyOfRange(progress, 1, progress.length);
         for (int place = progress == null ? 0 : progress[0]; place < OF_ACCOUNTS.size(); place++) {
             Table table = OF_ACCOUNTS.get(place);
-            List<Map.Entry<byte[], byte[]>> rows = new ArrayList<>();
-            writes.scan(
-                    table,
-                    from,
-                    Keys.after(prefix),
-                    (key, row) -> rows.add(Map.entry(key, row)) && rows.size() < MOST_ROWS);
+            List<Map.Entry<byte[], byte[]>> rows = writes.list(table, from, Keys.after(prefix), MOST_ROWS, Map::entry);
             if (!rows.isEmpty()) {
                 rows.forEach(row -> writes.delete(table, row.getKey()));
                 if (table == Table.EMAILS) {

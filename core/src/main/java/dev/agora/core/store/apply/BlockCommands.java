@@ -6,8 +6,8 @@ import dev.agora.core.store.row.BlockChange;
 import dev.agora.core.store.row.BlockCodec;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Changes of blocked addresses. Rows whose block ended or was lifted a week ago are removed, a few with each change. */
 final class BlockCommands {
@@ -33,17 +33,15 @@ final class BlockCommands {
 
     /** Looks at a few rows after those looked at before, around the table. */
     private static void trim(WriteSet writes, long now) {
-        byte[] mark = writes.get(Table.META, MARK);
-        List<byte[]> gone = new ArrayList<>();
-        List<byte[]> seen = new ArrayList<>();
-        writes.scan(Table.BLOCKS, mark == null ? new byte[0] : mark, Keys.after(new byte[0]), (key, row) -> {
-            seen.add(key);
-            if (BlockCodec.decode(row).until().toEpochMilli() < now - KEPT_MILLIS) {
-                gone.add(key);
+        byte[] from = writes.find(Table.META, MARK).orElse(new byte[0]);
+        List<Map.Entry<byte[], byte[]>> seen =
+                writes.list(Table.BLOCKS, from, Keys.after(new byte[0]), LOOKED_AT, Map::entry);
+        for (Map.Entry<byte[], byte[]> row : seen) {
+            if (BlockCodec.decode(row.getValue()).until().toEpochMilli() < now - KEPT_MILLIS) {
+                writes.delete(Table.BLOCKS, row.getKey());
             }
-            return seen.size() < LOOKED_AT;
-        });
-        gone.forEach(key -> writes.delete(Table.BLOCKS, key));
-        writes.put(Table.META, MARK, seen.size() < LOOKED_AT ? new byte[0] : seen.getLast());
+        }
+        byte[] next = seen.size() < LOOKED_AT ? new byte[0] : seen.getLast().getKey();
+        writes.put(Table.META, MARK, next);
     }
 }

@@ -4,7 +4,6 @@ import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -30,13 +29,12 @@ final class DueRows {
         this.markedSinceFormat = markedSinceFormat;
     }
 
-    /** The next rows that {@link MailReads#scanDue} finds; {@value #MOST} when there may be more. */
+    /** The next rows that {@link MailReads#due} finds; {@value #MOST} when there may be more. */
     <T> List<T> next(WriteSet writes, long before, long now, BiFunction<byte[], byte[], T> decode) {
-        List<Map.Entry<byte[], byte[]>> rows = new ArrayList<>();
         byte[] mark = writes.get(Table.META, markKey);
         byte[] from = mark != null && Keys.number(mark) < before ? mark : new byte[0];
         MailReads reads = new MailReads(writes);
-        reads.scanDue(table, from, before, now, (key, row) -> rows.add(Map.entry(key, row)) && rows.size() < MOST);
+        List<Map.Entry<byte[], byte[]>> rows = reads.due(table, from, before, now, MOST);
         if (rows.size() == MOST && reads.logFormat() >= markedSinceFormat) {
             writes.put(Table.META, markKey, rows.getFirst().getKey());
         } else if (mark != null) {

@@ -128,13 +128,10 @@ public final class EntryApplier {
         if (known != null) {
             return Keys.number(known);
         }
-        long[] highest = {now * Position.OPERATIONS_PER_ENTRY};
-        writes.scanPrefix(Table.FLOORS, new byte[0], (before, value) -> {
-            highest[0] = Math.max(highest[0], Keys.number(value));
-            return true;
-        });
-        writes.put(Table.FLOORS, key, Keys.number(highest[0]));
-        return highest[0];
+        long highest = writes.list(Table.FLOORS, new byte[0], (_, row) -> Keys.number(row)).stream()
+                .reduce(now * Position.OPERATIONS_PER_ENTRY, Math::max);
+        writes.put(Table.FLOORS, key, Keys.number(highest));
+        return highest;
     }
 
     /** One operation under way; its writes count only when it is not refused. */

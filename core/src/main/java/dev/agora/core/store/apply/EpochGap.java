@@ -15,6 +15,7 @@ import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.Table;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -69,12 +70,9 @@ public final class EpochGap {
 
     /** When the last epoch with an operation had its first one. All its copies agree on that. */
     private static Instant epochStart(WriteSet writes, Instant lastChange) {
-        long[] millis = {Long.MAX_VALUE};
-        writes.scanPrefix(Table.FLOORS, new byte[0], (_, floor) -> {
-            millis[0] = Keys.number(floor) / Position.OPERATIONS_PER_ENTRY;
-            return true;
-        });
-        return Instant.ofEpochMilli(Math.min(millis[0], lastChange.toEpochMilli()));
+        List<Long> floors = writes.list(Table.FLOORS, new byte[0], (_, floor) -> Keys.number(floor));
+        long millis = floors.isEmpty() ? Long.MAX_VALUE : floors.getLast() / Position.OPERATIONS_PER_ENTRY;
+        return Instant.ofEpochMilli(Math.min(millis, lastChange.toEpochMilli()));
     }
 
     /** A node that still holds the coordinator of a lost switch, or of another epoch, takes only a higher revision. */

@@ -12,7 +12,6 @@ import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.Table;
 import dev.agora.core.store.row.UidBlock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.PrimitiveIterator;
 
@@ -61,8 +60,7 @@ final class MailboxRemoval {
 
     /** Returns the keys of the deleted rows. */
     private static List<byte[]> deleteSome(WriteSet writes, Table table, byte[] prefix, byte[] from) {
-        List<byte[]> keys = new ArrayList<>();
-        writes.scan(table, from, Keys.after(prefix), (key, _) -> keys.add(key) && keys.size() < MOST_ROWS);
+        List<byte[]> keys = writes.list(table, from, Keys.after(prefix), MOST_ROWS, (key, _) -> key);
         keys.forEach(key -> writes.delete(table, key));
         return keys;
     }

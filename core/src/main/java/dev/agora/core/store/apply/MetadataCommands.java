@@ -40,9 +40,9 @@ final class MetadataCommands {
 
     private static boolean replacesNoShorterValue(AccountEdit edit, Metadata entry) {
         byte[] key = key(edit, entry);
-        byte[] row = edit.writes().get(Table.METADATA, key);
-        Optional<byte[]> old =
-                row == null ? Optional.empty() : MetadataCodec.decode(key, row).value();
+        Optional<byte[]> old = edit.writes()
+                .find(Table.METADATA, key)
+                .flatMap(row -> MetadataCodec.decode(key, row).value());
         return old.isPresent()
                 && entry.value()
                         .filter(value -> value.length <= old.get().length)

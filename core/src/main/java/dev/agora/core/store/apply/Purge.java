@@ -69,7 +69,7 @@ final class Purge {
         this.keysLeft = new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK ? MOST_KEYS : Integer.MAX_VALUE;
     }
 
-    /** Forgets what {@link MailReads#scanDue} finds, at most {@value DueRows#MOST}; the result is Running when there may be more. */
+    /** Forgets what {@link MailReads#due} finds, at most {@value DueRows#MOST}; the result is Running when there may be more. */
     static OperationResult apply(WriteSet writes, long grace, long now) {
         Purge step = new Purge(writes);
         boolean hasMoreRows = step.gather(now - grace, now);
@@ -118,16 +118,10 @@ final class Purge {
 
     /** The oldest messages mostly go first, so this look goes past few deleted rows. */
     private boolean hasLaterMessage(AccountThread left, EmailId email) {
-        boolean[] isFound = {false};
-        writes.scan(
-                Table.THREAD_PARTS,
-                Keys.threadEmail(left.account, left.thread, email),
-                Keys.after(Keys.thread(left.account, left.thread)),
-                (part, _) -> {
-                    isFound[0] = Keys.threadKeyIn(part).isEmpty();
-                    return false;
-                });
-        return isFound[0];
+        byte[] from = Keys.threadEmail(left.account, left.thread, email);
+        byte[] end = Keys.after(Keys.thread(left.account, left.thread));
+        return writes.list(Table.THREAD_PARTS, from, end, 1, (part, _) -> Keys.threadKeyIn(part)).stream()
+                .anyMatch(Optional::isEmpty);
     }
 
     private void forgetIfEmpty(AccountId account, ThreadId thread) {

@@ -119,7 +119,7 @@ final class Uploads {
     }
 
     private static Optional<Upload> find(WriteSet writes, AccountId account, BlobId blob) {
-        return Optional.ofNullable(writes.get(Table.BLOB_USES, Keys.blobUse(blob, account, 0)))
+        return writes.find(Table.BLOB_USES, Keys.blobUse(blob, account, 0))
                 .map(millis -> new Upload(Keys.number(millis), account, blob));
     }
 

@@ -10,7 +10,6 @@ import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -20,17 +19,16 @@ final class HistoryRows {
     private HistoryRows() {}
 
     static AppliedEntry lastApplied(StateReader state) {
-        return Optional.ofNullable(state.get(Table.META, Keys.APPLIED))
+        return state.find(Table.META, Keys.APPLIED)
                 .map(ByteBuffer::wrap)
                 .map(bytes -> new AppliedEntry(bytes.getLong(), bytes.getLong()))
                 .orElse(new AppliedEntry(0, 0));
     }
 
     static History read(StateReader state) {
-        List<History.Run> runs = new ArrayList<>();
-        state.scanPrefix(Table.RUNS, new byte[0], (key, row) -> {
+        List<History.Run> runs = state.list(Table.RUNS, new byte[0], (key, row) -> {
             ByteBuffer value = ByteBuffer.wrap(Arrays.copyOf(row, 3 * Long.BYTES)); // An absent digest reads as none.
-            return runs.add(new History.Run(Keys.number(key), value.getLong(), value.getLong(), value.getLong()));
+            return new History.Run(Keys.number(key), value.getLong(), value.getLong(), value.getLong());
         });
         return new History(runs, lastApplied(state).index());
     }
