@@ -116,7 +116,7 @@ final class AccountCommands {
     }
 
     static void requireState(WriteSet writes, Command.IfAccountInState condition) {
-        MailReads reads = new MailReads(writes);
+        MailReads reads = writes.reads();
         Optional<String> state = reads.account(condition.address()).map(account -> AccountState.of(reads, account));
         if (!state.equals(Optional.of(condition.state()))) {
             throw new Refusal(
@@ -127,7 +127,7 @@ final class AccountCommands {
     }
 
     private static StoredAccount account(WriteSet writes, String address) {
-        return new MailReads(writes)
+        return writes.reads()
                 .account(address)
                 .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "there is no account '" + address + "'"));
     }

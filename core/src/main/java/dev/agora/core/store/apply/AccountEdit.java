@@ -5,6 +5,7 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Reason;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.RowCodec;
@@ -39,7 +40,7 @@ final class AccountEdit {
 
     /** Begins to change an account; refused when there is none. */
     static AccountEdit open(WriteSet writes, AccountId id, Place place) {
-        StoredAccount account = new MailReads(writes)
+        StoredAccount account = writes.reads()
                 .account(id)
                 .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "there is no account " + id));
         return new AccountEdit(writes, account, place);
@@ -77,9 +78,13 @@ final class AccountEdit {
         return overhead;
     }
 
+    boolean hasFormat(int format) {
+        return writes.hasFormat(format);
+    }
+
     /** Whether the log has reached {@link LogFormats#BOUNDED_WORK}. */
     boolean isBounded() {
-        return reads().logFormat() >= LogFormats.BOUNDED_WORK;
+        return hasFormat(LogFormats.BOUNDED_WORK);
     }
 
     /** Whether this operation has done enough, and must leave further messages to another one. */
@@ -93,7 +98,11 @@ final class AccountEdit {
 
     /** What is stored; without what this edit holds in memory. */
     MailReads reads() {
-        return new MailReads(writes);
+        return writes.reads();
+    }
+
+    MessageReads messages() {
+        return reads().messages(id());
     }
 
     StoredAccount account() {

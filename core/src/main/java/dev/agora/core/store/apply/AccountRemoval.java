@@ -3,7 +3,6 @@ package dev.agora.core.store.apply;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.OperationId;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.EmailCodec;
@@ -77,7 +76,7 @@ final class AccountRemoval {
     }
 
     private static void note(WriteSet writes, OperationId id, int place, byte[] lastKey) {
-        if (new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK) {
+        if (writes.hasFormat(LogFormats.BOUNDED_WORK)) {
             byte[] progress = ByteBuffer.allocate(1 + lastKey.length)
                     .put((byte) place)
                     .put(lastKey)

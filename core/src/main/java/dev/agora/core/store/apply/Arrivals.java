@@ -6,7 +6,6 @@ import dev.agora.core.model.Position;
 import dev.agora.core.model.Reason;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.UidSet;
-import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.NewMessage;
@@ -47,7 +46,7 @@ final class Arrivals {
             }
         }
         boolean grows = edit.account().storage().octets() + octets > before;
-        if (grows || edit.reads().logFormat() < LogFormats.QUOTA_ON_GROWTH) {
+        if (grows || !edit.hasFormat(LogFormats.QUOTA_ON_GROWTH)) {
             edit.requireRoom(octets);
         }
         MailboxId first = command.mailboxes().getFirst();
@@ -88,7 +87,7 @@ final class Arrivals {
     }
 
     private static void remove(AccountEdit edit, Command.Append.Replaced replaced) {
-        StoredEmail email = new MessageReads(edit.writes(), edit.id())
+        StoredEmail email = edit.messages()
                 .present(replaced.mailbox(), replaced.uid())
                 .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "the message to be replaced is gone"));
         MessageChanges.remove(edit, email, replaced.mailbox());
@@ -124,7 +123,7 @@ final class Arrivals {
     static void requireAllowed(AccountEdit edit, Collection<String> flags) {
         boolean areAllowed = Flags.areAllowed(flags)
                 || (flags.size() == Flags.MAX_FLAGS + 1
-                        && edit.reads().logFormat() >= LogFormats.FINAL_REMOVALS
+                        && edit.hasFormat(LogFormats.FINAL_REMOVALS)
                         && Flags.areAllowed(Flags.without(Flags.of(flags), Flags.DELETED)));
         if (!areAllowed) {
             throw new Refusal(

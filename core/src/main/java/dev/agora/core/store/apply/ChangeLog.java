@@ -4,8 +4,6 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.PositionRange;
-import dev.agora.core.store.MailReads;
-import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredChange;
@@ -52,11 +50,6 @@ final class ChangeLog {
         }
         writes.put(Table.CHANGES, Keys.change(account, type, change.at(), change.object()), change.encode());
         changed(type, change.at());
-    }
-
-    /** Whether the log has reached {@link LogFormats#EXACT_CHANGES}. */
-    boolean isExact() {
-        return new MailReads(writes).logFormat() >= LogFormats.EXACT_CHANGES;
     }
 
     /** Notes a change of a type that has no objects to list. */

@@ -2,7 +2,6 @@ package dev.agora.core.store.apply;
 
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Reason;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.CoordinatorCodec;
 import dev.agora.core.store.command.CoordinatorStep;
 import dev.agora.core.store.command.OperationResult;
@@ -24,7 +23,7 @@ public final class CoordinatorSteps {
     private CoordinatorSteps() {}
 
     static OperationResult apply(WriteSet writes, CoordinatorStep step, long now) {
-        StoredCoordinator next = after(new MailReads(writes).coordinator(), step, Instant.ofEpochMilli(now));
+        StoredCoordinator next = after(writes.reads().coordinator(), step, Instant.ofEpochMilli(now));
         writes.put(Table.SETTINGS, Keys.text(StoredCoordinator.OBJECT), CoordinatorCodec.encode(next));
         return new OperationResult.Done();
     }

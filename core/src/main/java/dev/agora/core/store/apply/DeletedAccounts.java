@@ -1,6 +1,5 @@
 package dev.agora.core.store.apply;
 
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredAccount.Counters;
@@ -15,7 +14,7 @@ final class DeletedAccounts {
 
     /** Notes the counters of an account that is deleted. */
     static void note(WriteSet writes, Counters last) {
-        if (new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK) {
+        if (writes.hasFormat(LogFormats.BOUNDED_WORK)) {
             raise(writes, Keys.DELETED_ID, Math.max(last.mailbox(), last.email()));
             raise(writes, Keys.DELETED_VALIDITY, last.uidValidity());
         }

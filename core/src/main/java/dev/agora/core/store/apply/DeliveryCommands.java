@@ -6,7 +6,6 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Reason;
 import dev.agora.core.model.Uid;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Command.Deliver.Target;
 import dev.agora.core.store.command.LogFormats;
@@ -48,7 +47,7 @@ final class DeliveryCommands {
     }
 
     private Recipient deliver(NewMessage message, Target target, BiConsumer<AccountId, Effects.Move> moved) {
-        Optional<StoredAccount> account = new MailReads(writes).account(target.account());
+        Optional<StoredAccount> account = writes.reads().account(target.account());
         if (account.isEmpty()) {
             return new Recipient(DeliveryOutcome.NO_ACCOUNT, Position.NONE);
         }
@@ -63,7 +62,7 @@ final class DeliveryCommands {
         AccountEdit edit = new AccountEdit(writes, account.get(), place);
         MailboxId mailbox = choose(edit, target.mailbox());
         if (edit.mailboxes().require(mailbox).uids().next() > Uid.MAX
-                && edit.reads().logFormat() >= LogFormats.CLEAN_REFUSALS) {
+                && edit.hasFormat(LogFormats.CLEAN_REFUSALS)) {
             return new Recipient(DeliveryOutcome.OVER_QUOTA, account.get().position());
         }
         var content = new StoredEmail.Content(message.body().blob(), target.header(), octets, at);

@@ -33,9 +33,8 @@ final class DueRows {
     <T> List<T> next(WriteSet writes, long before, long now, BiFunction<byte[], byte[], T> decode) {
         byte[] mark = writes.get(Table.META, markKey);
         byte[] from = mark != null && Keys.number(mark) < before ? mark : new byte[0];
-        MailReads reads = new MailReads(writes);
-        List<Map.Entry<byte[], byte[]>> rows = reads.due(table, from, before, now, MOST);
-        if (rows.size() == MOST && reads.logFormat() >= markedSinceFormat) {
+        List<Map.Entry<byte[], byte[]>> rows = writes.reads().due(table, from, before, now, MOST);
+        if (rows.size() == MOST && writes.hasFormat(markedSinceFormat)) {
             writes.put(Table.META, markKey, rows.getFirst().getKey());
         } else if (mark != null) {
             writes.delete(Table.META, markKey);

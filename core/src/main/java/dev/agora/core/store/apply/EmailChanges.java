@@ -5,7 +5,6 @@ import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Reason;
-import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult;
@@ -51,15 +50,14 @@ final class EmailChanges {
     }
 
     private static void change(AccountEdit edit, EmailChange change) {
-        StoredEmail email = new MessageReads(edit.writes(), edit.id())
+        StoredEmail email = edit.messages()
                 .email(change.email())
                 .filter(StoredEmail::isVisible)
                 .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "there is no such message any more"));
         edit.load().add(email.keywords().size() + email.mailboxes().size());
         StoredEmail after = switch (change) {
             case EmailChange.Destroy _ -> in(email, new TreeMap<>());
-            case EmailChange.Update update
-            when edit.reads().logFormat() < LogFormats.CLEAN_REFUSALS ->
+            case EmailChange.Update update when !edit.hasFormat(LogFormats.CLEAN_REFUSALS) ->
                 in(email, places(edit, email, email.keywords(), update)).withKeywords(keywords(edit, email, update));
             // The keywords may be refused, so they come before the places take UIDs.
             case EmailChange.Update update -> {
@@ -103,7 +101,7 @@ final class EmailChanges {
             }
         }
         Set<MailboxId> after = new TreeSet<>(change.mailboxes().of(before));
-        if (edit.reads().logFormat() >= LogFormats.OVERTAKEN_JOBS) {
+        if (edit.hasFormat(LogFormats.OVERTAKEN_JOBS)) {
             // The message leaves a mailbox that is being deleted now, before the job comes to it.
             after.removeIf(mailbox -> before.contains(mailbox) && isDropped(edit, mailbox));
         }

@@ -5,6 +5,7 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.EmailCodec;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredChange;
@@ -72,7 +73,7 @@ final class EmailRows {
 
     private StoredChange change(StoredEmail email) {
         StoredEmail.Changes changes = email.changes();
-        boolean wasAway = changes.created().isAfter(changes.arrived()) && log.isExact();
+        boolean wasAway = changes.created().isAfter(changes.arrived()) && writes.hasFormat(LogFormats.EXACT_CHANGES);
         Position first = wasAway ? changes.arrived() : changes.created();
         return new StoredChange(email.id().value(), changes.last(), changes.created(), first, !email.isVisible());
     }

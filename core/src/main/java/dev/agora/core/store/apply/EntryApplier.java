@@ -3,7 +3,6 @@ package dev.agora.core.store.apply;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Reason;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.SettingsState;
 import dev.agora.core.store.StateReader;
 import dev.agora.core.store.command.Applied;
@@ -54,10 +53,9 @@ public final class EntryApplier {
 
     /** The command time of an entry with this stamp. */
     private static long moveTime(WriteSet writes, long stamp) {
-        MailReads reads = new MailReads(writes);
-        long before = reads.time().toEpochMilli();
+        long before = writes.reads().time().toEpochMilli();
         boolean isSetBack = before - stamp > LONGEST_STANDSTILL_MILLIS && stamp >= EARLIEST_MILLIS;
-        if (!isSetBack || reads.logFormat() < LogFormats.BOUNDED_WORK) {
+        if (!isSetBack || !writes.hasFormat(LogFormats.BOUNDED_WORK)) {
             return Math.max(before, stamp);
         }
         Remembered.OPERATIONS.rewind(writes);
@@ -86,11 +84,11 @@ public final class EntryApplier {
     /** At least one for each operation; a delivery adds one for each recipient. */
     private int fingerprintsAdded(int operations) {
         int added = writes.writes(Remembered.DELIVERIES.times()).size();
-        return added > operations && new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK ? added : operations;
+        return added > operations && writes.hasFormat(LogFormats.BOUNDED_WORK) ? added : operations;
     }
 
     private Applied apply(Operation operation, int ordinal) {
-        Optional<Applied> before = new MailReads(writes).operation(operation.id());
+        Optional<Applied> before = writes.reads().operation(operation.id());
         if (before.isPresent()) {
             return before.get();
         }
@@ -123,7 +121,7 @@ public final class EntryApplier {
 
     /** Where positions begin: the command time of the first operation of the epoch, never less than in the epoch before. */
     private long readFloor() {
-        byte[] key = Keys.floor(new MailReads(writes).epoch());
+        byte[] key = Keys.floor(writes.reads().epoch());
         byte[] known = writes.get(Table.FLOORS, key);
         if (known != null) {
             return Keys.number(known);
@@ -200,7 +198,7 @@ public final class EntryApplier {
         }
 
         private void requireState(Command.IfInState condition) {
-            Position state = new MailReads(writes)
+            Position state = writes.reads()
                     .account(condition.account())
                     .map(account -> account.positions().states().getOrDefault(condition.type(), Position.NONE))
                     .orElse(Position.NONE);
@@ -242,7 +240,7 @@ public final class EntryApplier {
         }
 
         private OperationResult swapSettings(Command.SwapSettings command) {
-            if (!SettingsState.of(new MailReads(writes).settings(command.prefix()))
+            if (!SettingsState.of(writes.reads().settings(command.prefix()))
                     .equals(command.state())) {
                 throw new Refusal(Reason.OTHER_STATE, "the settings " + command.prefix() + " were changed meanwhile");
             }
@@ -251,7 +249,7 @@ public final class EntryApplier {
         }
 
         private OperationResult formatVersion(Command.FormatVersion command) {
-            int next = Math.max(new MailReads(writes).logFormat(), command.version());
+            int next = Math.max(writes.reads().logFormat(), command.version());
             writes.put(Table.META, Keys.LOG_FORMAT, Keys.number(next));
             return new OperationResult.Done();
         }

@@ -35,7 +35,7 @@ public final class EpochGap {
     public static Stream<WriteSet> leave(StateReader state, long epoch, long index, Instant now) {
         WriteSet writes = new WriteSet(state);
         writes.put(Table.META, Keys.LOST_POSITIONS, LostPositions.rowWith(writes, epoch, index));
-        MailReads reads = new MailReads(writes);
+        MailReads reads = writes.reads();
         long gap = LEAST
                 + Math.max(
                         0,

@@ -7,7 +7,6 @@ import dev.agora.core.model.Position;
 import dev.agora.core.model.PositionRange;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
@@ -54,7 +53,7 @@ final class Jobs {
     static Applied resume(WriteSet writes, Place place, Command.Continue command, long index, StepListener moved) {
         byte[] key = Keys.operation(command.job());
         byte[] row = writes.get(Table.JOBS, key);
-        Optional<Applied> begun = new MailReads(writes).operation(command.job());
+        Optional<Applied> begun = writes.reads().operation(command.job());
         if (row == null) {
             return begun.orElseGet(() -> new Applied(new OperationResult.Done(), Position.NONE, index));
         }
@@ -82,7 +81,7 @@ final class Jobs {
     private static OperationResult refused(WriteSet writes, Job job, OperationId id, OperationResult.Refused refusal) {
         if (job instanceof Job.Messages(Command.ChangeMessages command)
                 && command.change() instanceof Command.Change.CopyTo(MailboxId target)
-                && new MailReads(writes).logFormat() >= LogFormats.WHOLE_COPIES) {
+                && writes.hasFormat(LogFormats.WHOLE_COPIES)) {
             UidSet copies = progress(writes, id).result().made();
             begin(writes, id, new Job.UndoCopy(job.account(), target, copies, refusal));
             writes.delete(Table.JOB_PROGRESS, Keys.operation(id));
@@ -159,9 +158,9 @@ final class Jobs {
         if (job.copies().isEmpty()) {
             return job.refusal();
         }
-        boolean keepsLastPlaces = edit.reads().logFormat() >= LogFormats.OVERTAKEN_JOBS;
+        boolean keepsLastPlaces = edit.hasFormat(LogFormats.OVERTAKEN_JOBS);
         UidSet.Builder removed = new UidSet.Builder();
-        MessageReads reads = new MessageReads(edit.writes(), edit.id());
+        MessageReads reads = edit.messages();
         for (Uid uid : job.copies().first(MessageChanges.MOST_CHANGED).toList()) {
             if (edit.isFull()) {
                 break;
@@ -184,7 +183,7 @@ final class Jobs {
         Membership own = copy.in(mailbox).orElseThrow();
         // A twin is a copy that is a message of its own. It arrived together with its place.
         boolean isTwin = !own.changed().isAfter(copy.changes().arrived());
-        if (isTwin && edit.reads().logFormat() < LogFormats.CLEAN_REFUSALS) {
+        if (isTwin && !edit.hasFormat(LogFormats.CLEAN_REFUSALS)) {
             return false;
         }
         return !outlasts(edit, copy.without(mailbox), own) && !(isTwin && hasOriginal(edit, copy, own));
@@ -203,8 +202,7 @@ final class Jobs {
                 && Arrays.equals(other.content().header(), twin.content().header())
                 && outlasts(edit, other, own);
         int[] left = {MOST_ORIGINALS};
-        return edit.reads()
-                .messages(edit.id())
+        return edit.messages()
                 .firstOf(twin.content().blob(), other -> {
                     edit.load()
                             .add(1 + other.keywords().size() + other.mailboxes().size());

@@ -4,7 +4,6 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Reason;
 import dev.agora.core.model.Uid;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Job;
 import dev.agora.core.store.command.LogFormats;
@@ -77,9 +76,7 @@ final class MailboxCommands {
     private static long nextValidity(AccountEdit edit) {
         Place place = edit.place();
         // Two histories that have parted count the same entries, but seldom at the same time.
-        long time = edit.reads().logFormat() >= LogFormats.RAISED_VALIDITY
-                ? place.time().getEpochSecond()
-                : 0;
+        long time = edit.hasFormat(LogFormats.RAISED_VALIDITY) ? place.time().getEpochSecond() : 0;
         return Math.max(edit.account().counters().uidValidity() + 1, Math.max(place.seconds(), time) & Uid.MAX);
     }
 
@@ -98,7 +95,7 @@ final class MailboxCommands {
     }
 
     static OperationResult announced(WriteSet writes, Command.Announced command) {
-        new MailReads(writes)
+        writes.reads()
                 .mailbox(command.account(), command.mailbox())
                 .filter(mailbox -> mailbox.uids().firstRecent() < command.below())
                 .ifPresent(mailbox -> {
@@ -122,7 +119,7 @@ final class MailboxCommands {
             throw new Refusal(Reason.FORBIDDEN, "INBOX cannot be deleted");
         }
         if (edit.reads().hasChildren(edit.id(), mailbox.id())) {
-            boolean isTold = edit.reads().logFormat() >= LogFormats.MAILBOXES_APART;
+            boolean isTold = edit.hasFormat(LogFormats.MAILBOXES_APART);
             throw new Refusal(
                     isTold ? Reason.HAS_CHILDREN : Reason.FORBIDDEN,
                     "mailbox '" + name + "' has mailboxes below it: delete those first");
@@ -199,8 +196,7 @@ final class MailboxCommands {
 
     /** Ends the subscription that a name had before a renaming gave it a mailbox. It would show again when that mailbox leaves the name. */
     static void endHiddenSubscription(AccountEdit edit, String name) {
-        if (edit.reads().logFormat() >= LogFormats.FINAL_REMOVALS
-                && edit.reads().isSubscribed(edit.id(), name)) {
+        if (edit.hasFormat(LogFormats.FINAL_REMOVALS) && edit.reads().isSubscribed(edit.id(), name)) {
             edit.writes().delete(Table.SUBSCRIPTIONS, Keys.subscription(edit.id(), name));
         }
     }

@@ -119,8 +119,7 @@ final class MailboxEdits {
             throw new Refusal(Reason.HAS_EMAILS, "the mailbox has messages");
         }
         // In JMAP a subscription belongs to the mailbox. One that stayed would be a folder that IMAP cannot open.
-        StoredMailbox going =
-                edit.reads().logFormat() >= LogFormats.LEFTOVERS_GO ? mailbox.withSubscribed(false) : mailbox;
+        StoredMailbox going = edit.hasFormat(LogFormats.LEFTOVERS_GO) ? mailbox.withSubscribed(false) : mailbox;
         String name = edit.reads().nameOf(edit.id(), mailbox);
         MailboxCommands.endHiddenSubscription(edit, name);
         return MailboxCommands.delete(edit, going, name, id);

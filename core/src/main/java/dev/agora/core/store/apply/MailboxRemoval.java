@@ -4,7 +4,6 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Uid;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult;
@@ -24,7 +23,7 @@ final class MailboxRemoval {
     /** Does the next step of the job {@code id}; the result is Running while there may be more. */
     static OperationResult step(AccountEdit edit, MailboxId mailbox, OperationId id) {
         WriteSet writes = edit.writes();
-        MessageReads reads = new MessageReads(writes, edit.id());
+        MessageReads reads = edit.messages();
         PrimitiveIterator.OfLong present = reads.uids(mailbox, UidBlock.Bit.PRESENT, 1)
                 .first(MessageChanges.MOST_CHANGED)
                 .iterator();
@@ -52,7 +51,7 @@ final class MailboxRemoval {
     private static boolean deleteSomeVanished(WriteSet writes, byte[] prefix, byte[] job) {
         byte[] reached = writes.get(Table.JOB_PROGRESS, job);
         List<byte[]> keys = deleteSome(writes, Table.VANISHED, prefix, reached == null ? prefix : reached);
-        if (!keys.isEmpty() && new MailReads(writes).logFormat() >= LogFormats.NOTED_PROGRESS) {
+        if (!keys.isEmpty() && writes.hasFormat(LogFormats.NOTED_PROGRESS)) {
             writes.put(Table.JOB_PROGRESS, job, keys.getLast());
         }
         return !keys.isEmpty();

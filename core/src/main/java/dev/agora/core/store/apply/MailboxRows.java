@@ -6,7 +6,6 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Reason;
 import dev.agora.core.model.Uid;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.RowCodec;
@@ -110,7 +109,7 @@ final class MailboxRows {
     }
 
     private boolean isApart() {
-        return new MailReads(writes).logFormat() >= LogFormats.MAILBOXES_APART;
+        return writes.hasFormat(LogFormats.MAILBOXES_APART);
     }
 
     private static StoredMailbox moved(StoredMailbox mailbox, boolean isAsBefore, ChangeLog log) {

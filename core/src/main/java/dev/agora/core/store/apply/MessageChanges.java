@@ -7,7 +7,6 @@ import dev.agora.core.model.Position;
 import dev.agora.core.model.Reason;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
-import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Command.Change;
 import dev.agora.core.store.command.JobProgress;
@@ -60,9 +59,8 @@ final class MessageChanges {
         this.edit = edit;
         this.command = command;
         this.isFirst = reached == 0;
-        this.checksQuota = isFirst || edit.reads().logFormat() >= LogFormats.WHOLE_COPIES;
-        this.copiesRemoved =
-                command.change() instanceof Change.CopyTo && edit.reads().logFormat() >= LogFormats.OVERTAKEN_JOBS;
+        this.checksQuota = isFirst || edit.hasFormat(LogFormats.WHOLE_COPIES);
+        this.copiesRemoved = command.change() instanceof Change.CopyTo && edit.hasFormat(LogFormats.OVERTAKEN_JOBS);
         this.reached = reached;
     }
 
@@ -161,7 +159,7 @@ final class MessageChanges {
     /** Reads each message once, also when an old and a new UID name it: the first change would outdate the second row. */
     private List<Named> read(UidSet uids) {
         Map<EmailId, Named> found = new LinkedHashMap<>();
-        new MessageReads(edit.writes(), edit.id()).emails(command.mailbox(), uids, (uid, email) -> {
+        edit.messages().emails(command.mailbox(), uids, (uid, email) -> {
             found.putIfAbsent(email.id(), new Named(uid, email));
             return true;
         });

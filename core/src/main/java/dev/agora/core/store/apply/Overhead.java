@@ -2,7 +2,6 @@ package dev.agora.core.store.apply;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Reason;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.Flags;
 import dev.agora.core.store.row.Keys;
@@ -37,7 +36,7 @@ final class Overhead {
     /** Whether the log has reached {@link LogFormats#COUNTED_OVERHEAD}. */
     boolean isCounted() {
         if (isCounted == null) {
-            isCounted = new MailReads(writes).logFormat() >= LogFormats.COUNTED_OVERHEAD;
+            isCounted = writes.hasFormat(LogFormats.COUNTED_OVERHEAD);
         }
         return isCounted;
     }

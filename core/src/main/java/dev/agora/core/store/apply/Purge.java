@@ -66,7 +66,7 @@ final class Purge {
 
     private Purge(WriteSet writes) {
         this.writes = writes;
-        this.keysLeft = new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK ? MOST_KEYS : Integer.MAX_VALUE;
+        this.keysLeft = writes.hasFormat(LogFormats.BOUNDED_WORK) ? MOST_KEYS : Integer.MAX_VALUE;
     }
 
     /** Forgets what {@link MailReads#due} finds, at most {@value DueRows#MOST}; the result is Running when there may be more. */

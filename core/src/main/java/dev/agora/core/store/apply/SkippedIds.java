@@ -29,7 +29,7 @@ final class SkippedIds {
         long known = Math.max(read(writes), command.highest());
         long skipped = Math.max(known + EpochGap.LEAST, nowMillis * IDS_PER_MILLISECOND);
         writes.put(Table.META, Keys.SKIPPED_IDS, Keys.number(skipped));
-        MailReads reads = new MailReads(writes);
+        MailReads reads = writes.reads();
         for (AccountId id : reads.ofEachAccount(StoredAccount::id)) {
             StoredAccount account = reads.account(id).orElseThrow();
             StoredAccount.Counters last = account.counters();

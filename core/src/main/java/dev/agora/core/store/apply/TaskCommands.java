@@ -1,7 +1,6 @@
 package dev.agora.core.store.apply;
 
 import dev.agora.core.model.Reason;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.TaskCodec;
@@ -20,7 +19,7 @@ final class TaskCommands {
     private TaskCommands() {}
 
     static OperationResult claim(WriteSet writes, Command.ClaimTask command, Instant now) {
-        Optional<StoredTask> before = new MailReads(writes).task(command.task());
+        Optional<StoredTask> before = writes.reads().task(command.task());
         if (before.map(StoredTask::revision).orElse(0L) != command.seen()) {
             throw new Refusal(
                     Reason.OTHER_STATE, "task " + command.task() + " was claimed or reported on in the meantime");
@@ -34,7 +33,7 @@ final class TaskCommands {
 
     /** The row of a task whose present holder has {@code token}; refused when another node has claimed the task since. */
     static StoredTask held(WriteSet writes, String task, long token) {
-        return new MailReads(writes)
+        return writes.reads()
                 .task(task)
                 .filter(row -> row.token() == token)
                 .orElseThrow(() -> new Refusal(Reason.OTHER_STATE, "another node has claimed task " + task));

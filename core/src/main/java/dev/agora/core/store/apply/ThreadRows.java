@@ -6,6 +6,7 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.EmailCodec;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredChange;
@@ -143,7 +144,8 @@ final class ThreadRows {
         opened.forEach((id, open) -> {
             StoredThread old = open.before;
             StoredThread thread = new StoredThread(id, old.created(), old.last(), open.emails, open.shares);
-            boolean hasMoved = old.emails() != thread.emails() || (open.isRegrouped && log.isExact());
+            boolean hasMoved =
+                    old.emails() != thread.emails() || (open.isRegrouped && writes.hasFormat(LogFormats.EXACT_CHANGES));
             if (hasMoved || !thread.equals(old)) {
                 writes.put(
                         Table.THREADS,

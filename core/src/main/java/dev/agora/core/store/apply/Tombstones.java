@@ -2,7 +2,6 @@ package dev.agora.core.store.apply;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Position;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult;
@@ -19,9 +18,8 @@ final class Tombstones {
 
     static OperationResult remove(WriteSet writes, Command.RemoveTombstones command) {
         AccountId account = command.account();
-        MailReads reads = new MailReads(writes);
-        if (reads.logFormat() >= LogFormats.BOUNDED_WORK
-                && reads.account(account).isEmpty()) {
+        if (writes.hasFormat(LogFormats.BOUNDED_WORK)
+                && writes.reads().account(account).isEmpty()) {
             // A mark could land among the rows that the removal of the account has passed.
             return new OperationResult.Done();
         }

@@ -37,7 +37,7 @@ final class Uploads {
     }
 
     static OperationResult keep(WriteSet writes, Command.Upload command, long now) {
-        MailReads reads = new MailReads(writes);
+        MailReads reads = writes.reads();
         StoredAccount account = reads.account(command.account())
                 .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "there is no account " + command.account()));
         long octets = command.content().octets();
@@ -46,7 +46,7 @@ final class Uploads {
         }
         Upload upload = new Upload(now, account.id(), command.content().blob());
         find(writes, upload.account, upload.blob).ifPresent(before -> remove(writes, before));
-        boolean isCounted = reads.logFormat() >= LogFormats.BOUNDED_WORK;
+        boolean isCounted = writes.hasFormat(LogFormats.BOUNDED_WORK);
         if (isCounted) {
             long quota = account.storage().quota();
             if (quota > 0 && !makeRoom(writes, account.id(), reads.uploaded(account.id()) + octets - quota)) {
@@ -57,7 +57,7 @@ final class Uploads {
             }
             count(writes, account.id(), octets);
         }
-        if (reads.logFormat() >= LogFormats.LEFTOVERS_GO) {
+        if (writes.hasFormat(LogFormats.LEFTOVERS_GO)) {
             enqueue(writes, upload, octets);
         }
         BlobUses.store(writes, command.content(), account.id(), 0);
@@ -148,7 +148,7 @@ final class Uploads {
     }
 
     private static void count(WriteSet writes, AccountId account, long more) {
-        long octets = new MailReads(writes).uploaded(account) + more;
+        long octets = writes.reads().uploaded(account) + more;
         if (octets == 0) {
             writes.delete(Table.META, Keys.uploaded(account));
             writes.delete(Table.META, Keys.uploads(account));

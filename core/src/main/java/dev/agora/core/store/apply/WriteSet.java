@@ -1,6 +1,8 @@
 package dev.agora.core.store.apply;
 
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.StateReader;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +30,16 @@ public final class WriteSet implements StateReader {
     /** The writes of a table in ascending order of key; empty = the key is removed. */
     public NavigableMap<byte[], Optional<byte[]>> writes(Table table) {
         return writes.computeIfAbsent(table, _ -> new TreeMap<>(Arrays::compareUnsigned));
+    }
+
+    /** Typed reads of the state with these writes. */
+    MailReads reads() {
+        return new MailReads(this);
+    }
+
+    /** Whether the log has reached one of the {@link LogFormats}. */
+    boolean hasFormat(int format) {
+        return reads().logFormat() >= format;
     }
 
     /** The number of keys that are set or removed. */
