@@ -35,7 +35,7 @@ final class AccountEdit {
         this.mailboxes = new MailboxRows(writes, account.id());
         this.threads = new ThreadRows(writes, account.id(), mailboxes, load);
         this.overhead = new Overhead(writes, account.id());
-        this.emails = new EmailRows(this, writes, place);
+        this.emails = new EmailRows(this);
     }
 
     /** Begins to change an account; refused when there is none. */

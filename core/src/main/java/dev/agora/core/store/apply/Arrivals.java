@@ -90,7 +90,7 @@ final class Arrivals {
         StoredEmail email = edit.messages()
                 .present(replaced.mailbox(), replaced.uid())
                 .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "the message to be replaced is gone"));
-        MessageChanges.remove(edit, email, replaced.mailbox());
+        edit.emails().remove(email, replaced.mailbox());
     }
 
     /** Stores a new message in mailboxes; {@code \Deleted} among its flags holds in each. */
@@ -114,7 +114,6 @@ final class Arrivals {
                             Position.NONE,
                             edit.place().time()));
         }
-        edit.store(content.octets());
         SortedSet<String> keywords = Flags.without(flags, Flags.DELETED);
         return edit.emails()
                 .replace(null, new StoredEmail(id, thread, content, keywords, StoredEmail.Changes.NONE, places));

@@ -68,9 +68,6 @@ final class EmailChanges {
         if (!after.equals(email)) {
             edit.emails().replace(email, after);
         }
-        if (after.mailboxes().isEmpty()) {
-            edit.store(-email.content().octets());
-        }
     }
 
     private static StoredEmail in(StoredEmail email, SortedMap<MailboxId, Membership> places) {

@@ -22,53 +22,54 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the rows of messages and all that is derived from them: lists, flags by UID, totals, threads, the log of changes. Every change of a message is a
+ * Writes the rows of messages and all that is derived from them: lists, flags by UID, totals, threads, the account's size, the log of changes. Every change of a message is a
  * call of {@link #replace}. Confined to the applying thread.
  */
 final class EmailRows {
+    private final AccountEdit edit;
     private final WriteSet writes;
     private final AccountId account;
-    private final Place place;
-    private final ChangeLog log;
-    private final MailboxRows mailboxes;
-    private final ThreadRows threads;
-    private final Load load;
-    private final Overhead overhead;
 
-    EmailRows(AccountEdit edit, WriteSet writes, Place place) {
-        this.writes = writes;
+    EmailRows(AccountEdit edit) {
+        this.edit = edit;
+        this.writes = edit.writes();
         this.account = edit.id();
-        this.place = place;
-        this.log = edit.log();
-        this.mailboxes = edit.mailboxes();
-        this.threads = edit.threads();
-        this.load = edit.load();
-        this.overhead = edit.overhead();
     }
 
     /** Puts a message in the place of what it was before, null for a new one. Returns it with its positions. */
     StoredEmail replace(@Nullable StoredEmail old, StoredEmail wanted) {
-        Position at = log.next();
+        Position at = edit.log().next();
         StoredEmail email = stamped(old, wanted, at);
         Set<MailboxId> concerned = email.mailboxes().keySet();
         if (old != null && !old.mailboxes().keySet().equals(concerned)) {
             concerned = new TreeSet<>(concerned);
             concerned.addAll(old.mailboxes().keySet());
         }
-        load.add(concerned.size()
-                + Math.max(
-                        email.keywords().size(),
-                        old == null ? 0 : old.keywords().size()));
+        int oldKeywords = old == null ? 0 : old.keywords().size();
+        edit.load().add(concerned.size() + Math.max(email.keywords().size(), oldKeywords));
         for (MailboxId mailbox : concerned) {
             place(mailbox, old, email);
         }
         boolean wasVisible = old != null && old.isVisible();
         list(Optional.empty(), email, wasVisible, email.isVisible());
-        threads.count(old, email, concerned);
-        overhead.count(old, email);
-        log.move(ChangeType.EMAIL, old == null ? Position.NONE : old.changes().last(), change(email));
+        edit.threads().count(old, email, concerned);
+        edit.overhead().count(old, email);
+        edit.store(heldOctets(email) - heldOctets(old));
+        edit.log().move(ChangeType.EMAIL, old == null ? Position.NONE : old.changes().last(), change(email));
         writes.put(Table.EMAILS, Keys.email(account, email.id()), EmailCodec.encode(email));
         return email;
+    }
+
+    /** Takes a message out of a mailbox. */
+    void remove(StoredEmail email, MailboxId mailbox) {
+        replace(email, email.without(mailbox));
+    }
+
+    /** A message counts towards the quota once, and only while a mailbox holds it. */
+    private static long heldOctets(@Nullable StoredEmail email) {
+        return email == null || email.mailboxes().isEmpty()
+                ? 0
+                : email.content().octets();
     }
 
     private StoredChange change(StoredEmail email) {
@@ -92,7 +93,7 @@ final class EmailRows {
                 appears ? at : before.created(),
                 at,
                 hasOtherKeywords ? at : before.keywords(),
-                places.isEmpty() ? place.now() : 0);
+                places.isEmpty() ? edit.place().now() : 0);
         return new StoredEmail(email.id(), email.thread(), email.content(), email.keywords(), changes, places);
     }
 
@@ -101,7 +102,7 @@ final class EmailRows {
         Membership is = email.mailboxes().get(mailbox);
         boolean isChanged =
                 !Objects.equals(was, is) || (old != null && !old.keywords().equals(email.keywords()));
-        Optional<StoredMailbox> found = isChanged ? mailboxes.find(mailbox) : Optional.empty();
+        Optional<StoredMailbox> found = isChanged ? edit.mailboxes().find(mailbox) : Optional.empty();
         if (found.isEmpty()) {
             return;
         }
@@ -120,21 +121,21 @@ final class EmailRows {
                         Keys.uid(account, mailbox, is.uid().value()),
                         Keys.number(email.id().value()));
             }
-            mailboxes.block(mailbox, is.uid().value()).put(is.uid(), email.flags(mailbox));
+            edit.mailboxes().block(mailbox, is.uid().value()).put(is.uid(), email.flags(mailbox));
         }
         list(Optional.of(mailbox), email, was != null && !was.isDeleted(), is != null && !is.isDeleted());
         StoredMailbox.Changes changes = found.get().changes();
         StoredMailbox after = found.get()
                 .withTotals(totals)
-                .withKeywords(email.keywords(), overhead::isCounted)
+                .withKeywords(email.keywords(), edit.overhead()::isCounted)
                 .withChanges(new StoredMailbox.Changes(
                         changes.created(), changes.last(), email.changes().last(), changes.own()));
-        mailboxes.put(after);
-        load.add(after);
+        edit.mailboxes().put(after);
+        edit.load().add(after);
     }
 
     private void leave(MailboxId mailbox, StoredEmail email, Membership was) {
-        mailboxes.block(mailbox, was.uid().value()).remove(was.uid());
+        edit.mailboxes().block(mailbox, was.uid().value()).remove(was.uid());
         writes.put(
                 Table.VANISHED,
                 Keys.vanished(
@@ -142,7 +143,7 @@ final class EmailRows {
                 new byte[0]);
         writes.put(
                 Table.DUE,
-                Keys.due(place.now(), account, mailbox, was.uid()),
+                Keys.due(edit.place().now(), account, mailbox, was.uid()),
                 Keys.number(email.id().value()));
     }
 

@@ -169,7 +169,7 @@ final class Jobs {
             // Another client may have expunged or moved a copy meanwhile.
             reads.present(job.mailbox(), uid)
                     .filter(copy -> !keepsLastPlaces || !isLastPlace(edit, copy, job.mailbox()))
-                    .ifPresent(copy -> MessageChanges.remove(edit, copy, job.mailbox()));
+                    .ifPresent(copy -> edit.emails().remove(copy, job.mailbox()));
         }
         begin(
                 edit.writes(),

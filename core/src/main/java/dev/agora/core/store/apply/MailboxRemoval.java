@@ -31,7 +31,7 @@ final class MailboxRemoval {
             while (present.hasNext() && !edit.isFull()) {
                 StoredEmail email =
                         reads.email(mailbox, new Uid(present.nextLong())).orElseThrow();
-                MessageChanges.remove(edit, email, mailbox);
+                edit.emails().remove(email, mailbox);
             }
             return new OperationResult.Running();
         }

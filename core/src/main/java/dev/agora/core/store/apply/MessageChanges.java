@@ -176,15 +176,7 @@ final class MessageChanges {
             case Change.SetFlags flags -> setFlags(uid, email, flags);
             case Change.CopyTo(MailboxId target) -> copy(uid, email, target);
             case Change.MoveTo(MailboxId target) -> move(uid, email, target);
-            case Change.Expunge _ -> remove(edit, email, command.mailbox());
-        }
-    }
-
-    /** Takes a message out of a mailbox; the last one gives back its room. */
-    static void remove(AccountEdit edit, StoredEmail email, MailboxId mailbox) {
-        StoredEmail after = edit.emails().replace(email, email.without(mailbox));
-        if (after.mailboxes().isEmpty()) {
-            edit.store(-email.content().octets());
+            case Change.Expunge _ -> edit.emails().remove(email, command.mailbox());
         }
     }
 
@@ -236,7 +228,7 @@ final class MessageChanges {
         copied.add(uid.value());
         if (!target.equals(command.mailbox()) && email.in(target).isPresent()) {
             made.add(twin(email, target).value());
-            remove(edit, email, command.mailbox());
+            edit.emails().remove(email, command.mailbox());
         } else {
             Uid fresh = edit.mailboxes().nextUid(target);
             Membership place = place(fresh, email);
@@ -268,7 +260,6 @@ final class MessageChanges {
                 email.keywords(),
                 StoredEmail.Changes.NONE,
                 new TreeMap<>(Map.of(target, place)));
-        edit.store(email.content().octets());
         edit.emails().replace(null, twin);
         return place.uid();
     }
