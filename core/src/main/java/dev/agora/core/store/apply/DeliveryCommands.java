@@ -77,8 +77,7 @@ final class DeliveryCommands {
 
     /** The mailbox that was meant while it exists, else the inbox. */
     private static MailboxId choose(AccountEdit edit, Optional<MailboxId> wanted) {
-        return wanted.flatMap(edit.mailboxes()::find)
-                .filter(mailbox -> !mailbox.isDropped())
+        return wanted.flatMap(edit.mailboxes()::findNamed)
                 .map(StoredMailbox::id)
                 .or(() -> edit.reads().child(edit.id(), Optional.empty(), MailboxName.INBOX))
                 .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "account " + edit.id() + " has no inbox"));

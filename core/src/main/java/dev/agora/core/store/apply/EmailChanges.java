@@ -115,8 +115,7 @@ final class EmailChanges {
         edit.overhead().requireWithin(edit.account().storage().quota(), email, keywords, count - (int) undeleted);
         for (MailboxId mailbox : after) {
             StoredMailbox found = edit.mailboxes()
-                    .find(mailbox)
-                    .filter(row -> !row.isDropped())
+                    .findNamed(mailbox)
                     .orElseThrow(() -> new Refusal(Reason.INVALID, "there is no mailbox " + mailbox));
             edit.load().add(found); // It stays in memory, also when the change is refused.
         }

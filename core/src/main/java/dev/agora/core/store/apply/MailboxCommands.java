@@ -133,7 +133,6 @@ final class MailboxCommands {
                 .withCounters(new StoredAccount.Counters(
                         counters.mailbox(), counters.email(), counters.uidValidity(), counters.mailboxes() - 1)));
         edit.writes().delete(Table.MAILBOX_NAMES, Keys.name(edit.id(), mailbox.parent(), mailbox.name()));
-        edit.mailboxes().find(mailbox.id());
         edit.mailboxes().put(mailbox.withName(Optional.empty(), ""));
         Jobs.begin(edit.writes(), id, new Job.DropMailbox(edit.id(), mailbox.id()));
         return new MailboxChanged(mailbox.id(), name);
@@ -167,7 +166,6 @@ final class MailboxCommands {
                         Table.MAILBOX_NAMES,
                         Keys.name(edit.id(), above, level),
                         Keys.number(mailbox.id().value()));
-        edit.mailboxes().find(mailbox.id());
         edit.mailboxes().put(mailbox.withName(above, level));
     }
 
@@ -175,7 +173,6 @@ final class MailboxCommands {
         String name = allowed(command.name());
         Optional<StoredMailbox> mailbox = edit.reads().mailbox(edit.id(), name);
         if (mailbox.isPresent()) {
-            edit.mailboxes().find(mailbox.get().id());
             edit.mailboxes().put(mailbox.get().withSubscribed(command.subscribed()));
             if (!command.subscribed()) {
                 endHiddenSubscription(edit, name);

@@ -62,8 +62,7 @@ final class MailboxEdits {
                     Reason.INVALID, "the name of a mailbox must not have a '" + MailboxName.SEPARATOR + "': " + level);
         }
         String prefix = above.map(id -> edit.mailboxes()
-                        .find(id)
-                        .filter(found -> !found.isDropped())
+                        .findNamed(id)
                         .map(found -> edit.reads().nameOf(edit.id(), found) + MailboxName.SEPARATOR)
                         .orElseThrow(
                                 () -> new Refusal(Reason.INVALID, "there is no mailbox " + id + " to be above it")))

@@ -51,20 +51,25 @@ final class MailboxRows {
     }
 
     /** A mailbox that clients see. */
-    StoredMailbox require(MailboxId id) {
-        return find(id).filter(mailbox -> !mailbox.isDropped())
-                .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "the mailbox does not exist any more"));
+    Optional<StoredMailbox> findNamed(MailboxId id) {
+        return find(id).filter(mailbox -> !mailbox.isDropped());
     }
 
-    /** Changes a mailbox that {@link #find} has read. */
+    /** The same, or a refusal. */
+    StoredMailbox require(MailboxId id) {
+        return findNamed(id).orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "the mailbox does not exist any more"));
+    }
+
+    /** Changes a mailbox. Its stored row is read first, so that {@link #write} knows what has changed. */
     void put(StoredMailbox mailbox) {
+        var _ = find(mailbox.id());
         now.put(mailbox.id(), mailbox);
     }
 
     /** Adds a mailbox. Others are looked up by what is written, so it is written at once. */
     void add(StoredMailbox mailbox) {
         writes.put(Table.MAILBOXES, Keys.mailbox(account, mailbox.id()), RowCodec.encode(mailbox));
-        put(mailbox);
+        now.put(mailbox.id(), mailbox);
     }
 
     /** Gives out the next UID of a mailbox. */
