@@ -11,7 +11,6 @@ import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.RowCodec;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.Table;
-import java.util.Optional;
 
 /** One operation's changes to one account. {@link #finish} writes what its parts hold in memory. Confined to the applying thread. */
 final class AccountEdit {
@@ -141,8 +140,8 @@ final class AccountEdit {
         account = account.withStorage(account.storage().with(octets));
     }
 
-    /** Writes the account; empty when nothing in it moved. */
-    Optional<Effects.Move> finish() {
+    /** Writes the account, notes whether it moved, and returns its position. */
+    Position finish() {
         threads.write(log);
         mailboxes.write(log);
         overhead.write();
@@ -152,13 +151,9 @@ final class AccountEdit {
         if (!account.equals(before) || writes.get(Table.ACCOUNTS, Keys.account(id())) == null) {
             writes.put(Table.ACCOUNTS, Keys.account(id()), RowCodec.encode(account));
         }
-        return log.range().isEmpty() && log.types().isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Effects.Move(log.types(), account.position()));
-    }
-
-    /** The account's position after {@link #finish}. */
-    Position positionAfter() {
+        if (log.range().isPresent() || !log.types().isEmpty()) {
+            writes.moved(id(), new Effects.Move(log.types(), account.position()));
+        }
         return account.position();
     }
 }

@@ -1,6 +1,5 @@
 package dev.agora.core.store.apply;
 
-import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
@@ -23,30 +22,18 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /** Applies deliveries, to each recipient separately. A known fingerprint marks a repeat, which stores nothing. */
-final class DeliveryCommands {
-    private final WriteSet writes;
-    private final Place place;
-    private final Instant at;
-
-    DeliveryCommands(WriteSet writes, Place place, Instant at) {
-        this.writes = writes;
-        this.place = place;
-        this.at = at;
-    }
-
-    /** Delivers; tells {@code moved} of each account that moved. */
-    OperationResult deliver(Command.Deliver command, BiConsumer<AccountId, Effects.Move> moved) {
+record DeliveryCommands(WriteSet writes, Place place, Instant at) {
+    OperationResult deliver(Command.Deliver command) {
         List<Recipient> outcomes = new ArrayList<>();
         for (Target target : command.recipients()) {
-            outcomes.add(deliver(command.message(), target, moved));
+            outcomes.add(deliver(command.message(), target));
         }
         return new OperationResult.Delivered(outcomes);
     }
 
-    private Recipient deliver(NewMessage message, Target target, BiConsumer<AccountId, Effects.Move> moved) {
+    private Recipient deliver(NewMessage message, Target target) {
         Optional<StoredAccount> account = writes.reads().account(target.account());
         if (account.isEmpty()) {
             return new Recipient(DeliveryOutcome.NO_ACCOUNT, Position.NONE);
@@ -68,11 +55,11 @@ final class DeliveryCommands {
         var content = new StoredEmail.Content(message.body().blob(), target.header(), octets, at);
         StoredEmail email = Arrivals.add(edit, List.of(mailbox), message, content, Flags.of(List.of()));
         edit.log().changed(ChangeType.EMAIL_DELIVERY, email.changes().last());
-        edit.finish().ifPresent(move -> moved.accept(edit.id(), move));
+        Position position = edit.finish();
         if (isFingerprinted) {
             Remembered.DELIVERIES.put(writes, target.fingerprint(), Keys.number(place.now()), place.now());
         }
-        return new Recipient(DeliveryOutcome.DELIVERED, edit.positionAfter());
+        return new Recipient(DeliveryOutcome.DELIVERED, position);
     }
 
     /** The mailbox that was meant while it exists, else the inbox. */

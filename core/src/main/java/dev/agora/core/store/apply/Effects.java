@@ -8,14 +8,9 @@ import dev.agora.core.store.command.OperationResult;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedMap;
 
-/**
- * The effects of one entry: its writes, a result for each operation, the changed accounts, and those whose credential
- * changed.
- */
-public record Effects(
-        WriteSet writes, List<Applied> results, SortedMap<AccountId, Move> moves, List<AccountId> revoked) {
+/** The effects of one entry: its writes, a result for each operation, and the accounts whose credential changed. */
+public record Effects(WriteSet writes, List<Applied> results, List<AccountId> revoked) {
     /** How many messages entry {@code index}, which had these effects, brought to recipients; repeats of earlier operations do not count. */
     public long deliveries(long index) {
         return results.stream()

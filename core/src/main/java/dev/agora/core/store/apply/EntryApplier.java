@@ -21,8 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Computes the effects of a log entry as a pure function of the entry and the state. Command time is what the leader
@@ -38,7 +37,6 @@ public final class EntryApplier {
 
     private final WriteSet writes;
     private final long index;
-    private final SortedMap<AccountId, Effects.Move> moves = new TreeMap<>();
     private final List<AccountId> revoked = new ArrayList<>();
     private final long now;
 
@@ -78,7 +76,7 @@ public final class EntryApplier {
         Remembered.OPERATIONS.trim(entry.writes, entry.now, operations.size());
         Remembered.DELIVERIES.trim(entry.writes, entry.now, entry.fingerprintsAdded(operations.size()));
         entry.writes.put(Table.META, Keys.CLOCK, Keys.number(entry.now));
-        return new Effects(entry.writes, results, entry.moves, entry.revoked);
+        return new Effects(entry.writes, results, entry.revoked);
     }
 
     /** At least one for each operation; a delivery adds one for each recipient. */
@@ -101,7 +99,6 @@ public final class EntryApplier {
         try {
             OperationResult result = step.run(operation.command(), index);
             writes.merge(step.writes);
-            step.moves.forEach((account, move) -> moves.merge(account, move, Effects.Move::and));
             applied = new Applied(result, step.position, index);
             revoked.addAll(CommittedChange.of(operation.command(), applied).revoked());
         } catch (Refusal refusal) {
@@ -137,7 +134,6 @@ public final class EntryApplier {
         private final WriteSet writes;
         private final Place place;
         private final Operation operation;
-        private final SortedMap<AccountId, Effects.Move> moves = new TreeMap<>();
         private Position position = Position.NONE;
 
         Step(WriteSet writes, Place place, Operation operation) {
@@ -161,7 +157,7 @@ public final class EntryApplier {
                 case Command.RenameMailbox c -> edit(c.account(), edit -> MailboxCommands.rename(edit, c));
                 case Command.Subscribe c -> edit(c.account(), edit -> MailboxCommands.subscribe(edit, c));
                 case Command.SetMetadata c -> edit(c.account(), edit -> MetadataCommands.set(edit, c));
-                case Command.Deliver c -> new DeliveryCommands(writes, place, operation.at()).deliver(c, this::moved);
+                case Command.Deliver c -> new DeliveryCommands(writes, place, operation.at()).deliver(c);
                 case Command.Append c -> edit(c.account(), edit -> Arrivals.append(edit, c));
                 case Command.ChangeMessages c -> edit(c.account(), edit -> Jobs.begin(edit, c, operation.id()));
                 case Command.ChangeEmails c -> edit(c.account(), edit -> EmailChanges.apply(edit, c));
@@ -210,24 +206,19 @@ public final class EntryApplier {
         }
 
         private OperationResult resume(Command.Continue command, long index) {
-            Applied applied = Jobs.resume(writes, place, command, index, this::moved);
+            Applied applied = Jobs.resume(writes, place, command, index);
             position = applied.position();
             return applied.result();
         }
 
-        private OperationResult edit(AccountId account, Change change) {
+        private OperationResult edit(AccountId account, Function<AccountEdit, OperationResult> change) {
             return edit(AccountEdit.open(writes, account, place), change);
         }
 
-        private OperationResult edit(AccountEdit edit, Change change) {
+        private OperationResult edit(AccountEdit edit, Function<AccountEdit, OperationResult> change) {
             OperationResult result = change.apply(edit);
-            edit.finish().ifPresent(move -> moved(edit.id(), move));
-            position = edit.positionAfter();
+            position = edit.finish();
             return result;
-        }
-
-        private void moved(AccountId account, Effects.Move move) {
-            moves.merge(account, move, Effects.Move::and);
         }
 
         private OperationResult putSetting(Command.PutSetting command) {
@@ -252,11 +243,6 @@ public final class EntryApplier {
             int next = Math.max(writes.reads().logFormat(), command.version());
             writes.put(Table.META, Keys.LOG_FORMAT, Keys.number(next));
             return new OperationResult.Done();
-        }
-
-        /** A change of one account. */
-        private interface Change {
-            OperationResult apply(AccountEdit edit);
         }
     }
 }

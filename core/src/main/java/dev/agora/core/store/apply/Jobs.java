@@ -50,7 +50,7 @@ final class Jobs {
     }
 
     /** Does the next step of a job; of one that is over, its result. */
-    static Applied resume(WriteSet writes, Place place, Command.Continue command, long index, StepListener moved) {
+    static Applied resume(WriteSet writes, Place place, Command.Continue command, long index) {
         byte[] key = Keys.operation(command.job());
         byte[] row = writes.get(Table.JOBS, key);
         Optional<Applied> begun = writes.reads().operation(command.job());
@@ -61,7 +61,7 @@ final class Jobs {
         WriteSet own = new WriteSet(writes);
         Applied applied;
         try {
-            applied = step(own, place, job, command.job(), index, moved);
+            applied = step(own, place, job, command.job(), index);
             writes.merge(own);
         } catch (Refusal refusal) {
             applied = new Applied(refused(writes, job, command.job(), refusal.result()), Position.NONE, index);
@@ -95,37 +95,23 @@ final class Jobs {
         return row == null ? BEGIN : JobCodec.progress(row);
     }
 
-    /** Told of an account that a step moved. */
-    interface StepListener {
-        void moved(AccountId account, Effects.Move move);
-    }
-
-    private static Applied step(WriteSet writes, Place place, Job job, OperationId id, long index, StepListener moved) {
+    private static Applied step(WriteSet writes, Place place, Job job, OperationId id, long index) {
         return switch (job) {
             case Job.DropAccount(AccountId account) ->
                 new Applied(AccountRemoval.step(writes, account, id), Position.NONE, index);
-            case Job.DropMailbox(AccountId account, MailboxId mailbox) ->
-                edit(
-                        AccountEdit.open(writes, account, place),
-                        index,
-                        moved,
-                        edit -> MailboxRemoval.step(edit, mailbox, id));
+            case Job.DropMailbox drop ->
+                edit(writes, place, job, index, edit -> MailboxRemoval.step(edit, drop.mailbox(), id));
             case Job.Messages(Command.ChangeMessages change) ->
-                edit(
-                        AccountEdit.open(writes, change.account(), place),
-                        index,
-                        moved,
-                        edit -> step(edit, change, id, progress(writes, id)));
-            case Job.UndoCopy undo ->
-                edit(AccountEdit.open(writes, undo.account(), place), index, moved, edit -> undo(edit, undo, id));
+                edit(writes, place, job, index, edit -> step(edit, change, id, progress(writes, id)));
+            case Job.UndoCopy undo -> edit(writes, place, job, index, edit -> undo(edit, undo, id));
         };
     }
 
     private static Applied edit(
-            AccountEdit edit, long index, StepListener moved, Function<AccountEdit, OperationResult> step) {
+            WriteSet writes, Place place, Job job, long index, Function<AccountEdit, OperationResult> step) {
+        AccountEdit edit = AccountEdit.open(writes, job.account(), place);
         OperationResult result = step.apply(edit);
-        edit.finish().ifPresent(move -> moved.moved(edit.id(), move));
-        return new Applied(result, edit.positionAfter(), index);
+        return new Applied(result, edit.finish(), index);
     }
 
     private static OperationResult step(

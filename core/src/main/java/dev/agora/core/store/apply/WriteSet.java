@@ -1,5 +1,6 @@
 package dev.agora.core.store.apply;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.StateReader;
 import dev.agora.core.store.command.LogFormats;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class WriteSet implements StateReader {
     private final StateReader base;
     private final Map<Table, TreeMap<byte[], Optional<byte[]>>> writes = new EnumMap<>(Table.class);
+    private final SortedMap<AccountId, Effects.Move> moves = new TreeMap<>();
 
     /** No writes yet, over {@code base}. */
     public WriteSet(StateReader base) {
@@ -57,9 +60,20 @@ public final class WriteSet implements StateReader {
         writes(table).put(key, Optional.empty());
     }
 
-    /** Takes over another set's writes. */
+    /** Notes that these writes move an account. */
+    void moved(AccountId account, Effects.Move move) {
+        moves.merge(account, move, Effects.Move::and);
+    }
+
+    /** The accounts that these writes move. */
+    public SortedMap<AccountId, Effects.Move> moves() {
+        return moves;
+    }
+
+    /** Takes over another set's writes and moves. */
     void merge(WriteSet later) {
         later.writes.forEach((table, rows) -> writes(table).putAll(rows));
+        later.moves.forEach(this::moved);
     }
 
     @Override

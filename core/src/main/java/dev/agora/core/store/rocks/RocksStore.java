@@ -336,7 +336,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         effects.writes()
                 .writes(Table.SETTINGS)
                 .forEach((key, row) -> listener.setting(new String(key, StandardCharsets.UTF_8)));
-        effects.moves().forEach((account, move) -> moved(account, move.types(), move.position()));
+        effects.writes().moves().forEach((account, move) -> moved(account, move.types(), move.position()));
         return ResultCodec.encode(effects.results());
     }
 
