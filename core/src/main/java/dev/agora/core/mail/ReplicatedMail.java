@@ -142,7 +142,7 @@ public final class ReplicatedMail implements MailService {
                     : uids.without(messages.uids(mailbox, Bit.SEEN, 1)).first();
             return new MailboxContent(
                     MailboxInfo.of(found, reads.nameOf(account, found)),
-                    position(reads, account),
+                    reads.position(account),
                     uids,
                     unseen,
                     found.keywords());
@@ -164,16 +164,12 @@ public final class ReplicatedMail implements MailService {
         return store.read(reads -> LostPositions.include(reads.rows(), named)) ? Position.NONE : named;
     }
 
-    private static Position position(MailReads reads, AccountId account) {
-        return reads.account(account).map(StoredAccount::position).orElse(Position.NONE);
-    }
-
     @Override
     public Optional<MailboxChanges> changes(
             AccountId account, MailboxId mailbox, ChangeCursor cursor, List<PositionRange> known, long uidNext) {
         return store.read(reads -> reads.mailbox(account, mailbox).map(found -> {
             MailboxInfo info = MailboxInfo.of(found, reads.nameOf(account, found));
-            Position now = position(reads, account);
+            Position now = reads.position(account);
             if (!found.changes().messages().isAfter(cursor.since())) {
                 return new MailboxChanges(
                         info, now, true, UidSet.EMPTY, UidSet.EMPTY, List.of(), Collections.emptySortedSet());

@@ -91,6 +91,11 @@ public final class MailReads {
         return state.find(Table.ADDRESSES, Keys.text(address)).flatMap(id -> account(new AccountId(Keys.number(id))));
     }
 
+    /** The last position given out in an account; {@link Position#NONE} when there is no such account. */
+    public Position position(AccountId account) {
+        return account(account).map(StoredAccount::position).orElse(Position.NONE);
+    }
+
     /** Whether there is any account. */
     public boolean hasAccounts() {
         return !state.isEmpty(Table.ADDRESSES, new byte[0]);

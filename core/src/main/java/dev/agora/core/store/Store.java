@@ -3,7 +3,6 @@ package dev.agora.core.store;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Position;
 import dev.agora.core.notify.AppliedPositions;
-import dev.agora.core.store.row.StoredAccount;
 import java.time.Duration;
 import java.util.function.Function;
 
@@ -14,7 +13,7 @@ public interface Store extends AppliedPositions {
 
     @Override
     default Position applied(AccountId account) {
-        return read(reads -> reads.account(account).map(StoredAccount::position).orElse(Position.NONE));
+        return read(reads -> reads.position(account));
     }
 
     /** Index of the last entry applied here. */

@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -129,13 +128,12 @@ public final class AccountView {
     }
 
     private static MailboxObject mailbox(StoredMailbox mailbox) {
-        boolean isInbox = mailbox.parent().isEmpty() && mailbox.name().equals(MailboxName.INBOX);
         StoredMailbox.Totals totals = mailbox.totals();
         return new MailboxObject(
                 mailbox.id(),
                 mailbox.parent(),
                 mailbox.name(),
-                isInbox ? "inbox" : mailbox.role(),
+                mailbox.isInbox() ? "inbox" : mailbox.role(),
                 mailbox.sortOrder(),
                 mailbox.isSubscribed(),
                 new MailboxObject.Counts(
@@ -175,23 +173,13 @@ public final class AccountView {
     }
 
     private static EmailUpdate update(StoredEmail email, Position since) {
-        Set<MailboxId> stayedIn = new TreeSet<>();
-        email.mailboxes().forEach((mailbox, place) -> {
-            if (!place.isDeleted() && !place.changed().isAfter(since)) {
-                stayedIn.add(mailbox);
-            }
-        });
+        Set<MailboxId> stayedIn = email.shownIn();
+        stayedIn.removeIf(mailbox -> email.in(mailbox).orElseThrow().changed().isAfter(since));
         return new EmailUpdate(
                 email.id(), email.thread(), !email.changes().keywords().isAfter(since), stayedIn);
     }
 
     static EmailObject email(StoredEmail email) {
-        TreeSet<MailboxId> mailboxes = new TreeSet<>();
-        email.mailboxes().forEach((mailbox, place) -> {
-            if (!place.isDeleted()) {
-                mailboxes.add(mailbox);
-            }
-        });
         return new EmailObject(
                 email.id(),
                 email.thread(),
@@ -199,7 +187,7 @@ public final class AccountView {
                 email.content().octets(),
                 email.content().received(),
                 email.keywords(),
-                mailboxes);
+                email.shownIn());
     }
 
     /** What lists show of messages, in their order. */

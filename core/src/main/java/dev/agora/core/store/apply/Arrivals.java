@@ -36,7 +36,7 @@ final class Arrivals {
         for (Command.Append.Arrival arrival : command.messages()) {
             requireAllowed(edit, arrival.flags());
             if (arrival.fingerprint().length > 0) {
-                if (edit.writes().get(Remembered.DELIVERIES.values(), arrival.fingerprint()) != null) {
+                if (edit.reads().isRemembered(arrival.fingerprint())) {
                     throw new Refusal(Reason.EXISTS, "the message was stored before");
                 }
                 long now = edit.place().now();

@@ -39,7 +39,7 @@ record DeliveryCommands(WriteSet writes, Place place, Instant at) {
             return new Recipient(DeliveryOutcome.NO_ACCOUNT, Position.NONE);
         }
         boolean isFingerprinted = target.fingerprint().length > 0;
-        if (isFingerprinted && writes.get(Remembered.DELIVERIES.values(), target.fingerprint()) != null) {
+        if (isFingerprinted && writes.reads().isRemembered(target.fingerprint())) {
             return new Recipient(DeliveryOutcome.REPEAT, account.get().position());
         }
         long octets = target.header().length + message.body().octets();

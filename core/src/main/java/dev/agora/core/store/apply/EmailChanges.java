@@ -15,7 +15,6 @@ import dev.agora.core.store.row.StoredEmail.Membership;
 import dev.agora.core.store.row.StoredMailbox;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -91,12 +90,7 @@ final class EmailChanges {
     private static SortedMap<MailboxId, Membership> places(
             AccountEdit edit, StoredEmail email, SortedSet<String> keywords, EmailChange.Update change) {
         SortedMap<MailboxId, Membership> places = new TreeMap<>(email.mailboxes());
-        SortedSet<MailboxId> before = new TreeSet<>();
-        for (Map.Entry<MailboxId, Membership> place : email.mailboxes().entrySet()) {
-            if (!place.getValue().isDeleted()) {
-                before.add(place.getKey());
-            }
-        }
+        SortedSet<MailboxId> before = email.shownIn();
         Set<MailboxId> after = new TreeSet<>(change.mailboxes().of(before));
         if (edit.hasFormat(LogFormats.OVERTAKEN_JOBS)) {
             // The message leaves a mailbox that is being deleted now, before the job comes to it.

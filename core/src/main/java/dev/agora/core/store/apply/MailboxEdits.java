@@ -72,7 +72,7 @@ final class MailboxEdits {
 
     private static void requireFree(
             AccountEdit edit, Optional<StoredMailbox> moved, Optional<MailboxId> above, String level) {
-        if (moved.filter(MailboxEdits::isInbox).isPresent()) {
+        if (moved.filter(StoredMailbox::isInbox).isPresent()) {
             throw new Refusal(Reason.FORBIDDEN, "INBOX keeps its name and its place");
         }
         Optional<MailboxId> taken = edit.reads().child(edit.id(), above, level);
@@ -90,7 +90,7 @@ final class MailboxEdits {
 
     private static void requireRole(AccountEdit edit, Optional<StoredMailbox> present, MailboxFields fields) {
         String role = fields.role().orElse("");
-        boolean isInbox = present.filter(MailboxEdits::isInbox).isPresent();
+        boolean isInbox = present.filter(StoredMailbox::isInbox).isPresent();
         if (fields.role().isPresent() && isInbox != role.equals(INBOX_ROLE)) {
             throw new Refusal(Reason.INVALID, "the role inbox belongs to INBOX alone, for good");
         }
@@ -102,10 +102,6 @@ final class MailboxEdits {
         if (isTaken) {
             throw new Refusal(Reason.INVALID, "another mailbox has the role " + role);
         }
-    }
-
-    private static boolean isInbox(StoredMailbox mailbox) {
-        return mailbox.parent().isEmpty() && mailbox.name().equals(MailboxName.INBOX);
     }
 
     static OperationResult drop(AccountEdit edit, Command.DropMailbox command, OperationId id) {

@@ -35,17 +35,15 @@ final class HistoryRows {
 
     /** Adds an entry's place in the log to what it writes, and returns the history with it. {@code entry} is empty for one of Raft's own. */
     static History write(WriteSet writes, History before, AppliedEntry at, byte[] entry) {
-        writes.writes(Table.META).put(Keys.APPLIED, row(at.term(), at.index()));
+        writes.writes(Table.META).put(Keys.APPLIED, Optional.of(Keys.numbers(at.term(), at.index())));
         MailReads reads = new MailReads(writes);
         History after = before.with(at.index(), reads.epoch(), at.term(), () -> digest(reads, entry));
         History.Run run = after.runs().getLast();
         if (before.runs().isEmpty() || !run.equals(before.runs().getLast())) {
-            writes.writes(Table.RUNS)
-                    .put(
-                            Keys.number(run.firstIndex()),
-                            run.digest() == History.NO_DIGEST
-                                    ? row(run.epoch(), run.term())
-                                    : row(run.epoch(), run.term(), run.digest()));
+            byte[] row = run.digest() == History.NO_DIGEST
+                    ? Keys.numbers(run.epoch(), run.term())
+                    : Keys.numbers(run.epoch(), run.term(), run.digest());
+            writes.writes(Table.RUNS).put(Keys.number(run.firstIndex()), Optional.of(row));
         }
         return after;
     }
@@ -55,11 +53,5 @@ final class HistoryRows {
         return entry.length == 0 || reads.logFormat() < LogFormats.RUN_DIGESTS
                 ? History.NO_DIGEST
                 : ByteBuffer.wrap(Sha256.of(entry)).getLong();
-    }
-
-    private static Optional<byte[]> row(long... numbers) {
-        ByteBuffer row = ByteBuffer.allocate(numbers.length * Long.BYTES);
-        row.asLongBuffer().put(numbers);
-        return Optional.of(row.array());
     }
 }

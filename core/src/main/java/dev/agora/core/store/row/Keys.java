@@ -344,7 +344,8 @@ public final class Keys {
         return join(numbers(millis, account.value(), mailbox.value()), fourBytes(uid.value()));
     }
 
-    private static byte[] numbers(long... numbers) {
+    /** Numbers of 8 bytes each. */
+    public static byte[] numbers(long... numbers) {
         ByteBuffer key = ByteBuffer.allocate(numbers.length * Long.BYTES);
         for (long number : numbers) {
             key.putLong(number);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A message: one object, however many mailboxes hold it.
@@ -99,6 +100,17 @@ public record StoredEmail(
             }
         }
         return false;
+    }
+
+    /** The mailboxes that hold it without {@code \Deleted}, in a new set. */
+    public SortedSet<MailboxId> shownIn() {
+        SortedSet<MailboxId> shown = new TreeSet<>();
+        mailboxes.forEach((mailbox, place) -> {
+            if (!place.isDeleted()) {
+                shown.add(mailbox);
+            }
+        });
+        return shown;
     }
 
     /** Whether it is neither read nor a draft (RFC 8621 §2, unreadEmails). */

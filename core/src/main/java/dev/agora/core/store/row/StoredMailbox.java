@@ -80,6 +80,11 @@ public record StoredMailbox(
         }
     }
 
+    /** Whether it is the account's INBOX. */
+    public boolean isInbox() {
+        return parent.isEmpty() && name.equals(MailboxName.INBOX);
+    }
+
     /** Whether it was deleted, so that nobody finds it; its messages are being removed. */
     public boolean isDropped() {
         return name.isEmpty();
