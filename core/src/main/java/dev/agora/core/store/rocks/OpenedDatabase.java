@@ -3,12 +3,11 @@ package dev.agora.core.store.rocks;
 import dev.agora.core.raft.log.LogApplier.AppliedEntry;
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.StateReader;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /** A database of a format that this version reads, with its last applied entry and its history as of its opening. */
@@ -19,11 +18,12 @@ record OpenedDatabase(RocksDatabase database, AppliedEntry applied, History hist
     static OpenedDatabase open(Path path, SpaceWait space, LogFormats formats, IntConsumer refused) {
         RocksDatabase database = RocksDatabase.open(path, space);
         try {
-            requireFormats(database, path, formats, refused);
-            // No replica starts without its epoch, so damage there must show now.
-            var _ = database.tryRead(state -> new MailReads(state).epoch());
-            return database.tryRead(state ->
-                            new OpenedDatabase(database, HistoryRows.lastApplied(state), HistoryRows.read(state)))
+            return database.tryRead(state -> {
+                        requireFormats(database, state, path, formats, refused);
+                        // No replica starts without its epoch, so damage there must show now.
+                        var _ = new MailReads(state).epoch();
+                        return new OpenedDatabase(database, HistoryRows.lastApplied(state), HistoryRows.read(state));
+                    })
                     .orElseThrow();
         } catch (RuntimeException failed) {
             database.close();
@@ -31,18 +31,15 @@ record OpenedDatabase(RocksDatabase database, AppliedEntry applied, History hist
         }
     }
 
-    private static void requireFormats(RocksDatabase database, Path path, LogFormats formats, IntConsumer refused) {
-        byte[] format = database.tryRead(state -> Optional.ofNullable(state.get(Table.META, Keys.FORMAT)))
-                .flatMap(Function.identity())
-                .orElse(new byte[0]);
+    private static void requireFormats(
+            RocksDatabase database, StateReader state, Path path, LogFormats formats, IntConsumer refused) {
+        byte[] format = state.find(Table.META, Keys.FORMAT).orElse(new byte[0]);
         if (format.length == 0) {
             database.put(Table.META, Keys.FORMAT, new byte[] {FORMAT_VERSION});
         } else if (format[0] != FORMAT_VERSION) {
             throw StoreDirectory.foreignFormat(path, format[0], FORMAT_VERSION);
         }
-        int logFormat = database.tryRead(state -> Optional.of(new MailReads(state).logFormat()))
-                .flatMap(Function.identity())
-                .orElse(LogFormats.FIRST);
+        int logFormat = new MailReads(state).logFormat();
         if (logFormat > formats.highest()) {
             refused.accept(logFormat);
             throw new StoreException(formats.refusal(logFormat) + " (the store is " + path + ")", null);

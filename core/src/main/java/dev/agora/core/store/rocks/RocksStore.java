@@ -290,18 +290,14 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     @Override
     public long epoch() {
-        return readState(RocksStore::epochOf);
-    }
-
-    private static long epochOf(StateReader state) {
-        return new MailReads(state).epoch();
+        return read(MailReads::epoch);
     }
 
     @Override
     public void beginEpoch(long epoch, Instant now) {
         repairFrom(copies); // The others are about to set their copies aside.
         readState(state -> {
-            if (epochOf(state) != epoch) { // Once, however often the opening is tried.
+            if (new MailReads(state).epoch() != epoch) { // Once, however often the opening is tried.
                 database.write(EpochGap.leave(state, epoch, lastApplied().index() + 1, now)
                         .iterator());
             }
