@@ -127,17 +127,26 @@ final class RocksReader implements StateReader {
         return unreadable;
     }
 
-    /** An iterator that fails does not tell at which key. The table of uses has the same digests, and those of large messages. */
+    /** An iterator that fails does not tell at which key. The table of uses has the same digests, and those of messages that are only files. */
     private Optional<byte[]> firstMessage(byte[] from, byte[] to) {
         List<byte[]> first = new ArrayList<>();
         scan(Table.BLOB_USES, from, to, (use, _) -> {
             byte[] key = Arrays.copyOf(use, BlobId.BYTES);
-            if (get(Table.LARGE_BLOBS, key) == null) {
+            if (hasMessage(key)) {
                 first.add(key);
             }
             return first.isEmpty();
         });
         return first.stream().findFirst();
+    }
+
+    /** Whether a message is a row, sound or not. It may be a file as well. */
+    private boolean hasMessage(byte[] key) {
+        try {
+            return db.get(handles.apply(Table.BLOBS), options, key) != null;
+        } catch (RocksDBException damaged) {
+            return true;
+        }
     }
 
     private void iterate(Table table, byte[] from, byte[] to, RowVisitor visitor) throws RocksDBException {

@@ -95,6 +95,20 @@ class MessageRepairTest {
         assertThat(database.damage()).isEmpty();
     }
 
+    /** The later messages of a long MULTIAPPEND become files however small they are, and the same bytes may be a row already. */
+    @Test
+    void repairsAMessageThatIsAlsoAFile() throws IOException {
+        sent.forEach((blob, bytes) ->
+                database.put(Table.LARGE_BLOBS, Keys.blob(blob), new LargeBlob(blob, bytes.length).encode()));
+        damage(IN_A_MESSAGE);
+        database.takeCopiesFrom(peer);
+
+        database.verify();
+
+        assertThat(database.damagedMessages()).isEqualTo(new DamagedMessages(1, 0));
+        assertThat(database.damage()).isEmpty();
+    }
+
     @Test
     void repairsAFileOfMessagesThatIsGone() throws IOException {
         Files.delete(file);
