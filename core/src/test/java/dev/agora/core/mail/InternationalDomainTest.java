@@ -2,11 +2,15 @@ package dev.agora.core.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.mail.DeliveryService.Recipient;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.MailboxId;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
 import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +41,17 @@ class InternationalDomainTest {
         AccountId twin = create("ann@xn--bcher-kva.example"); // As an earlier version allowed.
         assertThat(owner("ann@xn--bcher-kva.example")).isEqualTo(twin);
         assertThat(owner("ann@bücher.example")).isEqualTo(ann);
+    }
+
+    @Test
+    void findsTheFolderOfASubAddressWithDecomposedLetters() {
+        AccountId ann = create("ann@example.org");
+        node.write(new Command.CreateMailbox(ann, "Büro"));
+        MailboxId folder = node.mail.mailbox(ann, "Büro").orElseThrow().id();
+        String address = Normalizer.normalize("ann+Büro@example.org", Normalizer.Form.NFD);
+
+        assertThat(node.delivery.resolve(address))
+                .isEqualTo(new Resolution.Found(new Recipient(address, ann, Optional.of(folder))));
     }
 
     @Test
