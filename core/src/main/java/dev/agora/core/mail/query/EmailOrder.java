@@ -14,17 +14,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The order of a query's result. What decides is read once a message. Confined to its query. */
-final class EmailOrder {
-    private final List<EmailSort> rules;
-    private final Function<EmailObject, Optional<EncodedSummary>> summaries;
-    private final ThreadFlags threads;
-
-    EmailOrder(List<EmailSort> rules, Function<EmailObject, Optional<EncodedSummary>> summaries, ThreadFlags threads) {
-        this.rules = rules;
-        this.summaries = summaries;
-        this.threads = threads;
-    }
-
+record EmailOrder(
+        List<EmailSort> rules, Function<EmailObject, Optional<EncodedSummary>> summaries, ThreadFlags threads) {
     /** Adds the keys of a message to the present row. */
     void addKeys(SortedRows rows, EmailObject email) {
         Optional<Envelope> envelope = rules.stream().anyMatch(rule -> isInSummary(rule.property()))

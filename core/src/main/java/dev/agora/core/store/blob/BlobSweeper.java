@@ -19,33 +19,17 @@ import org.slf4j.LoggerFactory;
  * files that no row refers to and no delivery pins. A replica that cannot tell whether it is up to date removes
  * nothing. Called by one thread at a time.
  */
-final class BlobSweeper {
+record BlobSweeper(
+        BlobFiles files,
+        Store store,
+        ReplicatedLog replicated,
+        OperationWriter writer,
+        WallClock clock,
+        BlobSettings settings) {
     private static final Logger log = LoggerFactory.getLogger(BlobSweeper.class);
 
     /** Each costs a read of the store, and a replica may have millions. */
     private static final int FILES_OF_ROUND = 50_000;
-
-    private final BlobFiles files;
-    private final Store store;
-    private final ReplicatedLog replicated;
-    private final OperationWriter writer;
-    private final WallClock clock;
-    private final BlobSettings settings;
-
-    BlobSweeper(
-            BlobFiles files,
-            Store store,
-            ReplicatedLog replicated,
-            OperationWriter writer,
-            WallClock clock,
-            BlobSettings settings) {
-        this.files = files;
-        this.store = store;
-        this.replicated = replicated;
-        this.writer = writer;
-        this.clock = clock;
-        this.settings = settings;
-    }
 
     /** One round; blocks. */
     void run() {

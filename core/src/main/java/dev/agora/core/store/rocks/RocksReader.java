@@ -22,26 +22,13 @@ import org.rocksdb.Slice;
  * Reads the rows of a database as of one moment. A damaged message is repaired on the way; without a sound copy it is read as absent, so that the others can be
  * read. All other damage fails the read. Confined to one read.
  */
-final class RocksReader implements StateReader {
-    private final RocksDB db;
-    private final Function<Table, ColumnFamilyHandle> handles;
-    private final ReadOptions options;
-    private final MessageRepair repair;
-    private final Function<RocksDBException, StoreException> failure;
-
-    RocksReader(
-            RocksDB db,
-            Function<Table, ColumnFamilyHandle> handles,
-            ReadOptions options,
-            MessageRepair repair,
-            Function<RocksDBException, StoreException> failure) {
-        this.db = db;
-        this.handles = handles;
-        this.options = options;
-        this.repair = repair;
-        this.failure = failure;
-    }
-
+record RocksReader(
+        RocksDB db,
+        Function<Table, ColumnFamilyHandle> handles,
+        ReadOptions options,
+        MessageRepair repair,
+        Function<RocksDBException, StoreException> failure)
+        implements StateReader {
     @Override
     public byte @Nullable [] get(Table table, byte[] key) {
         try {
