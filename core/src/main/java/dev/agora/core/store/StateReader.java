@@ -39,7 +39,7 @@ public interface StateReader {
         scan(table, prefix, Keys.after(prefix), visitor);
     }
 
-    /** The first {@code most} rows with {@code from <= key < to}, as {@code decode} makes them of key and value; {@code most} is at least 1. */
+    /** A new list of the first {@code most} rows with {@code from <= key < to}, as {@code decode} makes them of key and value; {@code most} is at least 1. */
     default <T> List<T> list(Table table, byte[] from, byte[] to, int most, BiFunction<byte[], byte[], T> decode) {
         List<T> rows = new ArrayList<>();
         scan(table, from, to, (key, value) -> rows.add(decode.apply(key, value)) && rows.size() < most);

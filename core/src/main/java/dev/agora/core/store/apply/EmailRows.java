@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the rows of messages and all that is derived from them: lists, flags by UID, totals, threads, the account's size, the log of changes. Every change of a message is a
- * call of {@link #replace}. Confined to the applying thread.
+ * Writes the rows of messages and all that is derived from them: lists, flags by UID, totals, threads, the account's size, the log of changes. Every change of a
+ * message is a call of {@link #replace}. Confined to the applying thread.
  */
 final class EmailRows {
     private final AccountEdit edit;
