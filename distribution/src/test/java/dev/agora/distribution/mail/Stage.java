@@ -29,6 +29,7 @@ final class Stage implements AutoCloseable {
     private final Letters letters = new Letters();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final List<AutoCloseable> servers = new ArrayList<>();
+    private boolean keepsLogs;
 
     Stage(Scale scale) throws IOException {
         this.scale = scale;
@@ -169,6 +170,12 @@ final class Stage implements AutoCloseable {
         }
     }
 
+    /** Has the close leave the logs of the nodes. Returns their folder. */
+    synchronized Path keepLogs() {
+        keepsLogs = true;
+        return folder;
+    }
+
     @Override
     public synchronized void close() throws IOException {
         ended.countDown();
@@ -180,6 +187,10 @@ final class Stage implements AutoCloseable {
             }
         }
         servers.clear();
-        Tool.run("rm", "-rf", folder.toString());
+        if (keepsLogs) {
+            Tool.run("find", folder.toString(), "-mindepth", "1", "!", "-name", "node-*.log", "-delete");
+        } else {
+            Tool.run("rm", "-rf", folder.toString());
+        }
     }
 }
