@@ -277,7 +277,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
             }
         };
         if (channel.isOpen()) {
-            var _ = channel.eventLoop().schedule(cut, delay.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = whileOpen(delay, cut);
         }
     }
 
@@ -310,16 +310,19 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
     @Override
     public Runnable after(Duration delay, Runnable task) {
-        Future<?> timer = channel.eventLoop()
-                .schedule(
-                        () -> tasks.execute(() -> {
-                            if (channel.isOpen()) {
-                                task.run();
-                                flush();
-                            }
-                        }),
-                        delay.toNanos(),
-                        TimeUnit.NANOSECONDS);
+        return whileOpen(
+                delay,
+                () -> tasks.execute(() -> {
+                    if (channel.isOpen()) {
+                        task.run();
+                        flush();
+                    }
+                }));
+    }
+
+    /** Runs a task on the event loop after a delay. The result cancels it, and so does the end of the connection. */
+    private Runnable whileOpen(Duration delay, Runnable task) {
+        Future<?> timer = channel.eventLoop().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
         // A timer holds the whole connection in memory until it is due.
         ChannelFutureListener cancel = _ -> timer.cancel(false);
         channel.closeFuture().addListener(cancel);

@@ -225,6 +225,7 @@ final class TcpServerTest {
         try (TcpServer server = server(0, true, limits(10), connection -> {
             made.add(new WeakReference<>(connection));
             var _ = connection.after(Duration.ofDays(1), connection::close);
+            connection.cutAfter(Duration.ofDays(1), () -> true);
             return new Greeting(connection);
         })) {
             server.start();
