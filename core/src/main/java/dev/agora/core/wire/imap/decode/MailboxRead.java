@@ -174,7 +174,10 @@ final class MailboxRead {
             }
             return option;
         });
-        return new ListReturn(implied.subscribed() || options.contains("SUBSCRIBED"), status, metadata);
+        return new ListReturn(
+                implied.subscribed() || options.contains("SUBSCRIBED"),
+                status.stream().distinct().toList(),
+                metadata.stream().distinct().toList());
     }
 
     private static List<StatusItem> statusItems(Tokens tokens) throws BadSyntax {

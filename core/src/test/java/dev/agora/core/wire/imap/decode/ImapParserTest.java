@@ -168,6 +168,14 @@ class ImapParserTest {
     }
 
     @Test
+    void takesARepeatedReturnOptionOfListOnce() {
+        String options = "STATUS (UNSEEN) METADATA (/private/a)";
+
+        assertThat(command("LIST \"\" * RETURN (" + options + " " + options + ")"))
+                .isEqualTo(command("LIST \"\" * RETURN (" + options + ")"));
+    }
+
+    @Test
     void readsAppendWithAndWithoutOptions() {
         Octets message = Octets.owning("x\r\n\0y".getBytes(StandardCharsets.US_ASCII));
         assertThat(command("APPEND INBOX {5+}\r\nx\r\n\0y"))
