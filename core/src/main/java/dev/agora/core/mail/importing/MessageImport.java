@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Stores messages from elsewhere in one account, see {@link Appends}. A message that its mailboxes have already is passed over, and so is one that was
@@ -144,11 +145,13 @@ public final class MessageImport implements AutoCloseable {
         }
 
         private List<String> allowedFlags() {
-            List<String> allowed = message.flags.stream()
-                    .filter(flag -> Flags.areAllowed(List.of(flag)))
-                    .limit(Flags.MAX_FLAGS)
+            // The deleted flag does not count towards the limit.
+            Stream<String> counted = message.flags.stream()
+                    .filter(flag -> !flag.equals(Flags.DELETED) && Flags.areAllowed(List.of(flag)))
+                    .limit(Flags.MAX_FLAGS);
+            List<String> allowed = Stream.concat(counted, isDeleted() ? Stream.of(Flags.DELETED) : Stream.empty())
                     .toList();
-            if (allowed.size() < message.flags.size()) {
+            if (!allowed.containsAll(message.flags)) {
                 progress.leftOut(
                         message.source,
                         "only keywords that IMAP does not allow; the message is stored with " + allowed);
