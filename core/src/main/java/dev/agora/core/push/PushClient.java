@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.crypto.TrustAnchors;
 import dev.agora.core.crypto.WebPushCipher;
 import dev.agora.core.crypto.WebPushKey;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Places;
 import dev.agora.core.runtime.Sources;
@@ -134,7 +135,7 @@ public final class PushClient implements AutoCloseable {
         }
     }
 
-    private HttpPost request(String address, Subscription subscription, String message) {
+    HttpPost request(String address, Subscription subscription, String message) {
         HttpPost post = new HttpPost(subscription.url());
         byte[] clear = message.getBytes(StandardCharsets.UTF_8);
         byte[] body = clear;
@@ -164,10 +165,9 @@ public final class PushClient implements AutoCloseable {
 
     /** Says to one push service who posts (RFC 8292 §2). */
     private String token(String url, String address) {
-        URI place = URI.create(url);
         ObjectNode claims = JsonNodeFactory.instance
                 .objectNode()
-                .put("aud", place.getScheme() + "://" + place.getRawAuthority())
+                .put("aud", origin(URI.create(url)))
                 .put("exp", sources.clock().instant().plus(SIGNED_FOR).getEpochSecond());
         int at = address.lastIndexOf('@');
         if (at >= 0) {
@@ -176,6 +176,12 @@ public final class PushClient implements AutoCloseable {
         }
         String signed = base64("{\"typ\":\"JWT\",\"alg\":\"ES256\"}") + "." + base64(claims.toString());
         return signed + "." + BASE64.encodeToString(key.sign(signed.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    /** RFC 6454 §6.1: in small letters, and without the default port. */
+    private static String origin(URI place) {
+        return LinearText.lower(place.getScheme() + "://" + place.getRawAuthority())
+                .replaceFirst(":443$", "");
     }
 
     private static String base64(String text) {
