@@ -9,6 +9,7 @@ import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Places;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.security.AddressRanges;
 import java.io.IOException;
 import java.net.URI;
@@ -66,6 +67,9 @@ public final class PushClient implements AutoCloseable {
     private final Places underWay = new Places(MOST_UNDER_WAY);
     private final WebPushKey key;
     private final Sources sources;
+
+    /** Published to the threads that post. */
+    private volatile boolean isClosed;
 
     /**
      * The hosts that the client may connect to, and the certificates that it trusts.
@@ -130,6 +134,8 @@ public final class PushClient implements AutoCloseable {
         try {
             HttpPost post = request(address, subscription, message);
             return Deadline.within(POST_LIMIT, () -> status(post));
+        } catch (IllegalStateException refused) {
+            throw isClosed ? new UnavailableException("this node stops") : refused;
         } finally {
             ofHost.release();
         }
@@ -190,6 +196,7 @@ public final class PushClient implements AutoCloseable {
 
     @Override
     public void close() {
+        isClosed = true;
         client.close(CloseMode.IMMEDIATE);
     }
 }

@@ -1,10 +1,12 @@
 package dev.agora.core.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.crypto.WebPushKey;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.security.AddressRanges;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +14,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,6 +40,16 @@ final class PushClientTest {
                     .asString(StandardCharsets.UTF_8)
                     .contains("\"aud\":\"" + origin + "\"");
         }
+    }
+
+    /** Any other exception is logged as an error. */
+    @Test
+    void reportsNoFaultForAPostAfterTheStop() throws IOException {
+        PushClient client = client();
+        client.close();
+
+        assertThatThrownBy(() -> client.post(ANNA, subscription("https://push.example/a"), "{}"))
+                .isInstanceOf(UnavailableException.class);
     }
 
     private static PushClient client() throws IOException {
