@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.Spool;
+import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -147,6 +148,23 @@ final class SubmissionTest extends OnJmapNode {
         node.node.log.before(Command.SetObjects.class, () -> node.node.noSpace = Optional.of("the disk is full"));
 
         assertFinishesOnlyTheFirst();
+    }
+
+    @Test
+    void finishesASentMessageWhenTheNextOneEndsUnknown() throws IOException {
+        node.node.fill(node.account, 2, number -> FROM + "To: " + ANNA + "\r\n\r\n" + number);
+        node.node.log.before(Command.SetObjects.class, () -> {});
+        node.node.log.before(
+                Command.SetObjects.class, () -> node.node.log.outcomes.add(new CommitOutcome.Rejected<>("no")));
+        String calls = """
+                [["EmailSubmission/set", {
+                  "create": {"a": {"emailId": "e1", "identityId": "i1"}, "b": {"emailId": "e2", "identityId": "i1"}},
+                  "onSuccessDestroyEmail": ["#a", "#b"]}, "0"]]""";
+
+        JsonNode responses = node.call(Json.read(calls.getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(responses.at("/0/1/type").asText()).isEqualTo("serverPartialFail");
+        assertThat(responses.at("/1/1/destroyed")).hasToString("[\"e1\"]");
     }
 
     private void assertFinishesOnlyTheFirst() throws IOException {

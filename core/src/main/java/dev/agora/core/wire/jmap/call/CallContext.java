@@ -40,6 +40,9 @@ public final class CallContext {
     private final ArrayNode responses = Json.array();
     private final Turns turns = new Turns();
     private String callId = "";
+    /** The index of the present call's own response. What it did beside comes behind that. */
+    private int place;
+
     private @Nullable JmapMethod method;
     private boolean isConfirmed;
     private boolean isUncertain;
@@ -157,7 +160,7 @@ public final class CallContext {
      *
      * @param mayRefuse false when the call may have changed something: the client must hear of that, and the next call is refused instead
      */
-    void keep(ObjectNode response, boolean mayRefuse) {
+    private void keep(ObjectNode response, boolean mayRefuse) {
         workspace.close();
         long more = Json.weight(response) - held;
         if (more > 0 && mayRefuse) {
@@ -207,6 +210,7 @@ public final class CallContext {
 
     void begin(String id) {
         callId = id;
+        place = responses.size();
     }
 
     void begin(JmapMethod carriedOut) {
@@ -217,18 +221,28 @@ public final class CallContext {
     public void also(JmapMethod other, ObjectNode arguments) {
         begin(other);
         try {
-            respond(other.name(), other.answer().call(new Arguments(arguments), this));
+            respond(responses.size(), other.name(), other.answer().call(new Arguments(arguments), this));
         } catch (MethodError error) {
-            fail(error);
+            fail(responses.size(), error);
         } catch (UnavailableException away) {
-            fail(new MethodError("serverPartialFail", "this node cannot reach the mail at the moment"));
+            fail(responses.size(), MethodError.unreachable(other));
         }
+    }
+
+    /** Answers the call that is carried out. */
+    void answer(JmapMethod called, ObjectNode response) {
+        keep(response, !called.writes());
+        responses.insertArray(place).add(called.name()).add(response).add(callId);
     }
 
     /** Answers the call that is carried out with an error. */
     void fail(MethodError error) {
+        fail(place, error);
+    }
+
+    private void fail(int index, MethodError error) {
         isUncertain |= error.isUncertain();
-        respond("error", error.json());
+        respond(index, "error", error.json());
     }
 
     /** Whether a call of this request has an unknown end. */
@@ -237,9 +251,9 @@ public final class CallContext {
     }
 
     /** Adds a response of the call that is carried out. */
-    private void respond(String name, ObjectNode arguments) {
+    private void respond(int index, String name, ObjectNode arguments) {
         keep(arguments, false);
-        responses.addArray().add(name).add(arguments).add(callId);
+        responses.insertArray(index).add(name).add(arguments).add(callId);
     }
 
     ArrayNode responses() {

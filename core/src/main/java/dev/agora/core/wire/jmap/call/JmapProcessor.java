@@ -112,30 +112,23 @@ public final class JmapProcessor {
         try {
             call(method, call, context);
         } catch (UnavailableException away) {
-            throw new MethodError(
-                    method.writes() ? "serverPartialFail" : "serverUnavailable",
-                    "this node cannot reach the mail at the moment");
+            throw MethodError.unreachable(method);
         }
     }
 
     private static void call(JmapMethod method, JmapRequest.Call call, CallContext context) {
-        int place = context.responses().size();
         context.begin(method);
         if (method.writes()) {
             // By old rows, a new object would be not found, and a revoked password or share would still count.
             context.awaitConfirmed();
         }
-        if (place > 0 || method.writes()) {
+        if (!context.responses().isEmpty() || method.writes()) {
             context.requireCredential();
         }
         ObjectNode arguments = References.resolve(call.arguments(), context.responses(), context::hold);
         if (Json.weight(arguments.path("filter")) > LARGEST_FILTER) {
             throw new MethodError("unsupportedFilter", "the filter has too many conditions");
         }
-        ObjectNode response = method.answer().call(new Arguments(arguments), context);
-        context.keep(response, !method.writes());
-        // What a call did beside comes behind its own response.
-        context.responses()
-                .insert(place, Json.array().add(method.name()).add(response).add(call.id()));
+        context.answer(method, method.answer().call(new Arguments(arguments), context));
     }
 }

@@ -25,6 +25,12 @@ public final class MethodError extends RuntimeException {
         return new MethodError("invalidArguments", description);
     }
 
+    /** The store was away during a call of this method. */
+    static MethodError unreachable(JmapMethod method) {
+        return new MethodError(
+                method.writes() ? PARTIAL : "serverUnavailable", "this node cannot reach the mail at the moment");
+    }
+
     /** Properties of an object are wrong. */
     public static MethodError invalidProperties(String description, String... properties) {
         MethodError error = new MethodError("invalidProperties", description);

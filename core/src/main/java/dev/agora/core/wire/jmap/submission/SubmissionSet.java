@@ -47,14 +47,16 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
     ObjectNode call(Arguments arguments, CallContext context) {
         Map<String, String> emails = new HashMap<>();
         var _ = changes(arguments, context, emails); // Refuses malformed arguments before anything is sent.
-        ObjectNode response =
-                SetMethod.answer(ChangeType.EMAIL_SUBMISSION, "create", arguments, context, call -> set(call, emails));
-        ObjectNode changes = changes(arguments, context, emails);
-        if (!changes.isEmpty()) {
-            changes.put("accountId", arguments.text("accountId").orElseThrow());
-            context.also(emailSet, changes);
+        try {
+            return SetMethod.answer(
+                    ChangeType.EMAIL_SUBMISSION, "create", arguments, context, call -> set(call, emails));
+        } finally {
+            // Also when the call fails halfway. A sent message that stays a draft would be sent again.
+            ObjectNode changes = changes(arguments, context, emails);
+            if (!changes.isEmpty()) {
+                context.also(emailSet, changes.put("accountId", arguments.requiredText("accountId")));
+            }
         }
-        return response;
     }
 
     /** What is to become of the messages whose submissions succeeded, by submission. */
