@@ -18,11 +18,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -165,6 +167,27 @@ final class SubmissionTest extends OnJmapNode {
 
         assertThat(responses.at("/0/1/type").asText()).isEqualTo("serverPartialFail");
         assertThat(responses.at("/1/1/destroyed")).hasToString("[\"e1\"]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock = """
+                    {"keywords/a": true}      | {"keywords/b": true}      | a b
+                    {"keywords/a": true}      | {"keywords": {"b": true}} | b
+                    {"keywords": {"a": true}} | {"keywords/b": true}      | b
+                    """)
+    void joinsTheUpdatesOfAMessageThatIsSentTwice(String first, String second, String keywords) throws IOException {
+        node.append(FROM + "To: " + ANNA + "\r\n\r\n");
+        String submission = "{'emailId':'e1','identityId':'i1'}";
+
+        node.call(
+                "EmailSubmission/set",
+                "{'create':{'a':%s,'b':%s},'onSuccessUpdateEmail':{'#a':%s,'#b':%s}}"
+                        .formatted(submission, submission, first, second));
+
+        JsonNode stored = node.call("Email/get", "{'ids':['e1']}").at("/list/0/keywords");
+        assertThat(stored.propertyStream().map(Map.Entry::getKey)).containsExactlyInAnyOrder(keywords.split(" ", -1));
     }
 
     private void assertFinishesOnlyTheFirst() throws IOException {

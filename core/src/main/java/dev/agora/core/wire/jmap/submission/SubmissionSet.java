@@ -29,6 +29,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,13 +67,29 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
         for (Map.Entry<String, JsonNode> patch :
                 arguments.object("onSuccessUpdateEmail").properties()) {
             Optional.ofNullable(emails.get(context.id(patch.getKey())))
-                    .ifPresent(email -> changes.withObject("/update").set(email, patch.getValue()));
+                    .ifPresent(email -> add(changes.withObject("/update"), email, patch.getValue()));
         }
         ArrayNode destroyed = Json.array();
         arguments.texts("onSuccessDestroyEmail").orElse(List.of()).stream()
                 .flatMap(id -> Optional.ofNullable(emails.get(context.id(id))).stream())
                 .forEach(destroyed::add);
         return destroyed.isEmpty() ? changes : changes.set("destroy", destroyed);
+    }
+
+    /** A message may be sent twice, and has one patch. Where a property is set both as a whole and in parts, the later patch counts. */
+    private static void add(ObjectNode updates, String email, JsonNode patch) {
+        if (!(updates.get(email) instanceof ObjectNode earlier && patch instanceof ObjectNode later)) {
+            updates.set(email, patch.deepCopy());
+            return;
+        }
+        Set<String> touched =
+                later.propertyStream().map(SubmissionSet::property).collect(Collectors.toSet());
+        earlier.properties().removeIf(entry -> later.has(property(entry)) || touched.contains(entry.getKey()));
+        earlier.setAll(later);
+    }
+
+    private static String property(Map.Entry<String, JsonNode> ofPatch) {
+        return ofPatch.getKey().split("/", 2)[0];
     }
 
     private void set(SetCall call, Map<String, String> emails) {
