@@ -7,7 +7,6 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** When a message was sent, as its Date field says (RFC 5322 §3.3, §4.3). Read leniently. */
 public final class SentDate {
-    private static final List<String> MONTHS =
-            List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
     private static final String WEEKDAY = "aaa, ";
     private static final String AFTER_DAY = " aaa 0000 00:00:00 +0000";
     private static final Pattern DAY = Pattern.compile("([0-9]{1,2})[\\s-]+([A-Za-z]{3})[a-z]*[\\s-]+([0-9]{2,4})");
@@ -48,7 +45,7 @@ public final class SentDate {
         if (!matcher.find()) {
             return Optional.empty();
         }
-        int month = MONTHS.indexOf(LinearText.lower(matcher.group(2))) + 1;
+        int month = MailDates.month(matcher.group(2));
         int year = Integer.parseInt(matcher.group(3));
         // RFC 5322 §4.3: two digits below 50 are of this century, others up to three of the last.
         int full = year >= 1000 ? year : year < 50 ? year + 2000 : year + 1900;
@@ -81,7 +78,7 @@ public final class SentDate {
         try {
             return Optional.of(OffsetDateTime.of(
                             digits(rest, 5, 9),
-                            MONTHS.indexOf(LinearText.lower(rest.substring(1, 4))) + 1,
+                            MailDates.month(rest.substring(1, 4)),
                             digits(field, start, dayEnd),
                             digits(rest, 10, 12),
                             digits(rest, 13, 15),

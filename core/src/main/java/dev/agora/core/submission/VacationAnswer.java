@@ -2,19 +2,17 @@ package dev.agora.core.submission;
 
 import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.HeaderBlock;
+import dev.agora.core.mime.MailDates;
 import dev.agora.core.mime.Slice;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Base64;
-import java.util.Locale;
 import org.apache.james.mime4j.codec.EncoderUtil;
 import org.apache.james.mime4j.util.MimeUtil;
 
 /** Writes the answer to one message. Pure. Source: RFC 5230 §5, RFC 3834 §3.1. */
 final class VacationAnswer {
-    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE, d MMM yyyy HH:mm:ss Z", Locale.US);
     private static final int MOST_REFERENCES = 4096;
 
     private VacationAnswer() {}
@@ -36,7 +34,7 @@ final class VacationAnswer {
                 .append("From: <" + own + ">\r\n")
                 .append("To: <" + sender + ">\r\n")
                 .append(field("Subject", subject))
-                .append("Date: " + DATE.format(now.atOffset(ZoneOffset.UTC)) + "\r\n")
+                .append("Date: " + MailDates.FIELD.format(now.atOffset(ZoneOffset.UTC)) + "\r\n")
                 .append("Message-ID: <" + id + ">\r\n")
                 .append("Auto-Submitted: auto-replied (vacation)\r\n");
         if (answered.matches("<[\\x21-\\x7E]+>")) {

@@ -1,11 +1,11 @@
 package dev.agora.core.bootstrap.files;
 
+import dev.agora.core.mime.MailDates;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,9 +16,7 @@ final class MboxSeparator {
     /** How it begins. */
     static final String FROM = "From ";
 
-    private static final List<String> MONTHS =
-            List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
-    private static final Pattern LINE = Pattern.compile("From .{0,400}?\\b(" + String.join("|", MONTHS)
+    private static final Pattern LINE = Pattern.compile("From .{0,400}?\\b(" + String.join("|", MailDates.MONTHS)
             + ") +(\\d{1,2}) +(\\d{1,2}):(\\d{2})(?::(\\d{2}))?(?: +[A-Z]{2,5})?(?: +([+-]\\d{4}))?(?: +[A-Z]{2,5})?"
             + " +(\\d{4})(?: +([+-]\\d{4}))?\\b.*\\R?");
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ROOT)
@@ -40,7 +38,7 @@ final class MboxSeparator {
         try {
             LocalDateTime local = LocalDateTime.of(
                     Integer.parseInt(found.group(7)),
-                    MONTHS.indexOf(found.group(1)) + 1,
+                    MailDates.month(found.group(1)),
                     Integer.parseInt(found.group(2)),
                     Integer.parseInt(found.group(3)),
                     Integer.parseInt(found.group(4)),

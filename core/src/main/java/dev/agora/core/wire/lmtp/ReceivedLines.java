@@ -1,18 +1,15 @@
 package dev.agora.core.wire.lmtp;
 
+import dev.agora.core.mime.MailDates;
 import dev.agora.core.model.AddressLiteral;
 import dev.agora.core.runtime.WallClock;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Writes the {@code Received} line of each delivery. Safe for all threads. Source: RFC 5321 §4.4. */
 final class ReceivedLines {
-    private static final DateTimeFormatter DATE =
-            DateTimeFormatter.ofPattern("EEE, d MMM yyyy HH:mm:ss Z", Locale.US).withZone(ZoneOffset.UTC);
     /** A domain or an address literal, within the length of RFC 5321 §4.5.3.1.2. */
     private static final Pattern NAME = Pattern.compile("[\\w.-]{1,255}|\\[[\\w.:]{1,253}]");
 
@@ -38,7 +35,8 @@ final class ReceivedLines {
         Instant now = clock.instant();
         Ending ending = latest;
         if (ending.second != now.getEpochSecond()) {
-            ending = new Ending(now.getEpochSecond(), " by " + host + " with LMTP; " + DATE.format(now) + "\r\n");
+            String date = MailDates.FIELD.format(now.atOffset(ZoneOffset.UTC));
+            ending = new Ending(now.getEpochSecond(), " by " + host + " with LMTP; " + date + "\r\n");
             latest = ending;
         }
         return ending.text;

@@ -1,20 +1,17 @@
 package dev.agora.core.wire.imap.decode;
 
-import dev.agora.core.model.LinearText;
+import dev.agora.core.mime.MailDates;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads dates as IMAP writes them (RFC 9051 §9 date, date-time). */
 final class Dates {
-    private static final List<String> MONTHS =
-            List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
     private static final Pattern DATE = Pattern.compile("([ 0-9]?[0-9])-([A-Za-z]{3})-([0-9]{4})");
     private static final Pattern DATE_TIME =
             Pattern.compile(DATE.pattern() + " ([0-9]{2}):([0-9]{2}):([0-9]{2}) ([+-])([0-9]{2})([0-9]{2})");
@@ -55,8 +52,7 @@ final class Dates {
     }
 
     private static LocalDate day(Matcher matcher) {
-        int month = MONTHS.indexOf(LinearText.lower(matcher.group(2))) + 1;
-        return LocalDate.of(number(matcher, 3), month, number(matcher, 1));
+        return LocalDate.of(number(matcher, 3), MailDates.month(matcher.group(2)), number(matcher, 1));
     }
 
     private static int number(Matcher matcher, int group) {

@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.encode;
 
 import dev.agora.core.mime.ByteScan;
 import dev.agora.core.mime.DecodedText;
+import dev.agora.core.mime.MailDates;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.Atom;
 import dev.agora.core.model.UidSet;
@@ -34,8 +35,6 @@ public final class ImapWriter {
             Instant.parse("0000-01-01T00:00:00Z").getEpochSecond();
     private static final long LAST_SECOND =
             Instant.parse("9999-12-31T23:59:59Z").getEpochSecond();
-    private static final List<String> MONTHS =
-            List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
 
     private final List<ByteBuffer> done = new ArrayList<>(1);
 
@@ -272,7 +271,7 @@ public final class ImapWriter {
                 Math.clamp(date.getEpochSecond(), FIRST_SECOND, LAST_SECOND), 0, ZoneOffset.UTC);
         // String.format took a quarter of a FETCH of dates, sizes and flags.
         return raw((utc.getDayOfMonth() < 10 ? "\" " : "\"") + utc.getDayOfMonth() + "-"
-                + MONTHS.get(utc.getMonthValue() - 1) + "-" + twoDigits(utc.getYear() / 100)
+                + MailDates.MONTHS.get(utc.getMonthValue() - 1) + "-" + twoDigits(utc.getYear() / 100)
                 + twoDigits(utc.getYear() % 100) + " " + twoDigits(utc.getHour()) + ":" + twoDigits(utc.getMinute())
                 + ":" + twoDigits(utc.getSecond()) + " +0000\"");
     }

@@ -2,14 +2,13 @@ package dev.agora.core.wire.jmap.header;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mime.Address;
+import dev.agora.core.mime.MailDates;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.james.mime4j.codec.EncoderUtil;
@@ -17,7 +16,6 @@ import org.apache.james.mime4j.util.MimeUtil;
 
 /** Writes header fields from values that clients give in a {@link HeaderForm}. Pure. */
 final class HeaderText {
-    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE, d MMM yyyy HH:mm:ss Z", Locale.US);
     private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1F\\x7F]+");
     /** A line end that does not continue the field would begin another one. */
     private static final Pattern FIELD_END = Pattern.compile("\\r(?!\\n)|(?<!\\r)\\n|\\r\\n(?![ \\t])|\\x00");
@@ -45,7 +43,7 @@ final class HeaderText {
             case GROUPED_ADDRESSES -> list(value, BETWEEN, HeaderText::group);
             case MESSAGE_IDS -> list(value, " ", HeaderText::bracketed);
             case URLS -> list(value, BETWEEN, HeaderText::bracketed);
-            case DATE -> DATE.format(date(value));
+            case DATE -> MailDates.FIELD.format(date(value));
         };
         return MimeUtil.fold(name + ": " + body, 0) + "\r\n";
     }
