@@ -77,6 +77,16 @@ public final class DecodedText {
                 .isPresent();
     }
 
+    /** The text with a question mark for each half of a surrogate pair, which neither JSON nor a summary can hold. Charsets, HTML and cuts all leave such halves. */
+    public static String whole(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    }
+
+    /** A text in UTF-8 with a character for each octet, as header fields are kept. */
+    public static String octets(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    }
+
     /** Whether a text has only characters of US-ASCII. */
     public static boolean isAscii(String octets) {
         return LinearText.isWithin(StandardCharsets.US_ASCII, octets);

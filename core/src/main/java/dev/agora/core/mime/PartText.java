@@ -32,7 +32,7 @@ public final class PartText {
             return named;
         }
         Matcher meta =
-                META.matcher(new String(octets.first(PRESCAN_OCTETS).toByteArray(), StandardCharsets.ISO_8859_1));
+                META.matcher(octets.first(PRESCAN_OCTETS).toString());
         // A charset in which the tag itself reads otherwise could hide markup from a filter.
         boolean fits = meta.find()
                 && !Utf7.isNamed(meta.group(1))

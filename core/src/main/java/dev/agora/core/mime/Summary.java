@@ -1,7 +1,6 @@
 package dev.agora.core.mime;
 
 import dev.agora.core.runtime.Turns;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,15 +45,10 @@ public record Summary(
         Summary whole = new Summary(
                 Envelope.of(header),
                 MessageIds.last(references, MOST_REFERENCES, MOST_REFERENCE_CHARACTERS),
-                encodable(Preview.of(root)),
+                DecodedText.whole(Preview.of(root)),
                 Attachments.isAnyIn(root.structure()),
                 Optional.of(root.structure()));
         return SummaryCodec.octets(whole) <= MOST_OCTETS ? whole : whole.cut();
-    }
-
-    /** Some charsets decode to halves of characters. */
-    private static String encodable(String text) {
-        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
     private Summary cut() {

@@ -30,7 +30,7 @@ public final class Utf7 {
         if (run.group(1).isEmpty()) {
             return "+";
         }
-        Slice base64 = Slice.of(run.group(1).getBytes(StandardCharsets.US_ASCII));
+        Slice base64 = DecodedText.slice(run.group(1));
         return new String(TransferEncoding.base64(base64, Integer.MAX_VALUE).toByteArray(), StandardCharsets.UTF_16BE);
     }
 }

@@ -146,13 +146,13 @@ public final class Smarthost implements Outgoing {
                                 + " takes only addresses in ASCII; write a domain in its form with xn--");
             }
             String extensions = (offers("8BITMIME") ? " BODY=8BITMIME" : "") + (isAscii ? "" : " SMTPUTF8");
-            if (!isFine(client.sendCommand("MAIL", "FROM:<" + octets(letter.sender()) + ">" + extensions))) {
+            if (!isFine(client.sendCommand("MAIL", "FROM:<" + DecodedText.octets(letter.sender()) + ">" + extensions))) {
                 return refusal();
             }
             Map<String, String> replies = new LinkedHashMap<>();
             Map<String, String> refused = new LinkedHashMap<>();
             for (String recipient : letter.recipients()) {
-                int code = client.sendCommand("RCPT", "TO:<" + octets(recipient) + ">");
+                int code = client.sendCommand("RCPT", "TO:<" + DecodedText.octets(recipient) + ">");
                 if (!replies.isEmpty() && TOO_MANY.matcher(reply()).lookingAt()) {
                     return new Sent.TooManyRecipients(replies.size());
                 }
@@ -164,11 +164,6 @@ public final class Smarthost implements Outgoing {
             return refused.isEmpty()
                     ? message(letter, replies)
                     : new Sent.Refused(refused, said(refused.values().iterator().next()));
-        }
-
-        /** The connection carries octets as characters. */
-        private static String octets(String text) {
-            return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         }
 
         private static boolean isFine(int code) {
@@ -213,8 +208,7 @@ public final class Smarthost implements Outgoing {
             String before = "";
             for (Slice part : message) {
                 for (int from = 0; from < part.size(); from += PIECE) {
-                    String piece = new String(
-                            part.toByteArray(from, Math.min(PIECE, part.size() - from)), StandardCharsets.ISO_8859_1);
+                    String piece = part.range(from, PIECE).toString();
                     if (before.isEmpty() && piece.startsWith(".")) {
                         data.write('.');
                     }

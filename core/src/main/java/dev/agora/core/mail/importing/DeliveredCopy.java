@@ -6,7 +6,6 @@ import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.store.row.StoredEmail;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -29,7 +28,7 @@ record DeliveredCopy(String trace, BlobId blob) {
             return Optional.empty();
         }
         Slice bytes = Slice.of(message.read());
-        Matcher trace = TRACE.matcher(text(bytes.first(PIECE_BYTES).toByteArray()));
+        Matcher trace = TRACE.matcher(bytes.first(PIECE_BYTES).toString());
         if (!trace.lookingAt()) {
             return Optional.empty();
         }
@@ -42,10 +41,6 @@ record DeliveredCopy(String trace, BlobId blob) {
 
     /** Whether a stored message with this blob has these lines too. */
     boolean is(StoredEmail email) {
-        return trace.equals(text(email.content().header()));
-    }
-
-    private static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.ISO_8859_1);
+        return trace.equals(Slice.of(email.content().header()).toString());
     }
 }

@@ -94,9 +94,8 @@ final class Downgrade {
     }
 
     private static String extended(String text) {
-        String octets = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         return "utf-8''"
-                + ESCAPED.matcher(octets)
+                + ESCAPED.matcher(DecodedText.octets(text))
                         .replaceAll(octet ->
                                 "%" + HEX.toHexDigits((byte) octet.group().charAt(0)));
     }

@@ -49,7 +49,7 @@ final class BodyValue {
         int limit = (int) (most > 0 ? Math.min(most, MOST_OCTETS) : MOST_OCTETS);
         String cut = cut(text, limit, part.type().subtype().equalsIgnoreCase("HTML"));
         return Json.object()
-                .put("value", Json.whole(cut))
+                .put("value", DecodedText.whole(cut))
                 .put("isEncodingProblem", decoded.isEmpty() || isWithheld || !isClean(octets, charset, isWhole))
                 .put("isTruncated", cut.length() < text.length() || !isWhole);
     }

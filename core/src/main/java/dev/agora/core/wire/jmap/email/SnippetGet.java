@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap.email;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.EmailObject;
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.MimePart;
@@ -86,7 +87,7 @@ final class SnippetGet {
                 .map(root -> Turns.whole(() -> MessageText.body(root)))
                 .orElse("");
         workspace.take(OCTETS_OF_TEXT * body.length());
-        Optional<String> snippet = Snippet.around(body, wanted).map(Json::whole);
+        Optional<String> snippet = Snippet.around(body, wanted).map(DecodedText::whole);
         workspace.release(OCTETS_OF_TEXT * body.length());
         return snippet;
     }

@@ -99,7 +99,7 @@ public enum HeaderForm {
 
     /** Decoded text in NFC, without blanks around it. */
     public static String normalized(String decoded) {
-        return LinearText.composed(Json.whole(decoded)).strip();
+        return LinearText.composed(DecodedText.whole(decoded)).strip();
     }
 
     /** Ids or URLs that have a character for each octet; JSON null when there are none. */

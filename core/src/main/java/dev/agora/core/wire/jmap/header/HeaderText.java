@@ -2,10 +2,10 @@ package dev.agora.core.wire.jmap.header;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mime.Address;
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.MailDates;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
-import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,8 +90,7 @@ final class HeaderText {
 
     private static String addresses(JsonNode value) {
         String all = list(value, BETWEEN, HeaderText::address);
-        String octets = new String(all.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-        if (Address.list(octets).size() != value.size()) {
+        if (Address.list(DecodedText.octets(all)).size() != value.size()) {
             throw wrong("one of the addresses is none: " + value);
         }
         return all;
