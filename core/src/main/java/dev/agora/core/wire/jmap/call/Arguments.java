@@ -87,16 +87,11 @@ public final class Arguments {
     /** A whole number from {@code least} on; empty when it is absent or null. */
     public Optional<Long> number(String name, long least) {
         JsonNode value = get(name);
-        if (value.isNull()) {
-            return Optional.empty();
-        }
-        if (!value.isIntegralNumber()
-                || !value.canConvertToLong()
-                || value.longValue() < least
-                || value.longValue() > MOST) {
+        Optional<Long> number = Json.number(value).filter(whole -> whole >= least && whole <= MOST);
+        if (number.isEmpty() && !value.isNull()) {
             throw MethodError.invalid(name + " must be a whole number from " + least);
         }
-        return Optional.of(value.longValue());
+        return number;
     }
 
     /** A list of texts, each once; empty when it is absent or null. */

@@ -173,6 +173,11 @@ public final class Json {
         }
     }
 
+    /** The value of a whole number that fits a long; empty for any other value. */
+    public static Optional<Long> number(JsonNode value) {
+        return value.isIntegralNumber() && value.canConvertToLong() ? Optional.of(value.longValue()) : Optional.empty();
+    }
+
     /** A moment as a UTCDate, in whole seconds (RFC 8620 §1.4). */
     public static String date(Instant time) {
         return DateTimeFormatter.ISO_INSTANT.format(time.truncatedTo(ChronoUnit.SECONDS));

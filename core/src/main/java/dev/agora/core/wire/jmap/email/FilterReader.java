@@ -166,10 +166,9 @@ final class FilterReader {
     }
 
     private static long number(JsonNode value) {
-        if (!value.isIntegralNumber() || !value.canConvertToLong() || value.longValue() < 0) {
-            throw MethodError.invalid("a whole number is expected, not " + value);
-        }
-        return value.longValue();
+        return Json.number(value)
+                .filter(number -> number >= 0)
+                .orElseThrow(() -> MethodError.invalid("a whole number is expected, not " + value));
     }
 
     /** The rules of order. */
