@@ -9,20 +9,22 @@ import java.util.Map;
 public final class RequestError extends Exception {
     private static final long serialVersionUID = 1;
     private static final String PREFIX = "urn:ietf:params:jmap:error:";
+    private static final String PLAIN = "about:blank";
 
     private final int status;
     private final transient ObjectNode json;
-    private transient Map<String, String> fields = Map.of();
+    private final transient Map<String, String> fields;
 
-    private RequestError(int status, String type, String detail) {
+    private RequestError(int status, String type, String detail, Map<String, String> fields) {
         super(detail, null, false, false);
+        this.fields = fields;
         this.status = status;
         this.json = Json.object().put("type", type).put("status", status).put("detail", detail);
     }
 
     /** One of the errors of JMAP, such as {@code notJSON}. */
     public static RequestError of(String type, String detail) {
-        return new RequestError(400, PREFIX + type, detail);
+        return new RequestError(400, PREFIX + type, detail, Map.of());
     }
 
     /** What came is no JSON as JMAP has it. */
@@ -39,22 +41,21 @@ public final class RequestError extends Exception {
 
     /** The same with another status. */
     public static RequestError limit(int status, String name, String detail) {
-        RequestError error = new RequestError(status, PREFIX + "limit", detail);
+        RequestError error = new RequestError(status, PREFIX + "limit", detail, Map.of());
         error.json.put("limit", name);
         return error;
     }
 
     /** An error that HTTP has a status for. */
     public static RequestError http(int status, String detail) {
-        return new RequestError(status, "about:blank", detail);
+        return new RequestError(status, PLAIN, detail, Map.of());
     }
 
     /** Refuses a request that has another HTTP method than this one. */
     public static void requireMethod(HttpRequest request, String method) throws RequestError {
         if (!request.is(method)) {
-            RequestError error = http(405, "the method here is " + method);
-            error.fields = Map.of("Allow", method.equals("GET") ? "GET, HEAD" : method); // RFC 9110 §15.5.6.
-            throw error;
+            String allowed = method.equals("GET") ? "GET, HEAD" : method; // RFC 9110 §15.5.6.
+            throw new RequestError(405, PLAIN, "the method here is " + method, Map.of("Allow", allowed));
         }
     }
 
