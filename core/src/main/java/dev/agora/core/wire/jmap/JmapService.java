@@ -14,6 +14,7 @@ import dev.agora.core.push.Pushers;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Drain;
+import dev.agora.core.runtime.Places;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Turns;
@@ -42,6 +43,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /** Routes JMAP's HTTP requests to their handlers. Safe for all threads. */
@@ -61,8 +63,8 @@ public final class JmapService implements HttpService {
     private final Routing routing;
     private final ChangeFeed.Parts events;
     private final ChangeFeed.Parts socketEvents;
-    private final UnderWay uploads = new UnderWay(JmapLimits.MOST_UPLOADS);
-    private final UnderWay downloads = new UnderWay(JmapLimits.MOST_DOWNLOADS);
+    private final Places uploads = new Places(JmapLimits.MOST_UPLOADS);
+    private final Places downloads = new Places(JmapLimits.MOST_DOWNLOADS);
 
     /** The services that JMAP depends on. */
     public record Services(
@@ -112,7 +114,7 @@ public final class JmapService implements HttpService {
                 services.authenticator,
                 new JmapProcessor(mail, methods, Room.USERS, services.authenticator::isCurrent),
                 session,
-                new UnderWay(JmapLimits.MOST_REQUESTS),
+                new Places(JmapLimits.MOST_REQUESTS),
                 new KeyedRequests(mail, services.sources),
                 writes,
                 () -> services.sources.clock().instant().minus(services.cluster.cutOffFor.get()));
@@ -319,13 +321,14 @@ public final class JmapService implements HttpService {
         }
         Turns.takeFor(user.account());
         AccountId account = account(user, path, false);
-        if (!downloads.begin(user.account())) {
+        Semaphore places = downloads.of(user.account());
+        if (!places.tryAcquire()) {
             throw RequestError.http(429, "a user has at most " + JmapLimits.MOST_DOWNLOADS + " downloads at once");
         }
         try (Sessions.Session _ = events.guard(exchange, user, () -> {})) {
             sendBlob(exchange, account, path);
         } finally {
-            downloads.end(user.account());
+            places.release();
         }
     }
 

@@ -3,12 +3,14 @@ package dev.agora.core.wire.jmap;
 import dev.agora.core.config.JmapConfig;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.runtime.Drain;
+import dev.agora.core.runtime.Places;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.wire.jmap.call.JmapProcessor;
 import dev.agora.core.wire.jmap.call.RequestError;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -24,13 +26,14 @@ record Requests(
         Authenticator authenticator,
         JmapProcessor processor,
         SessionResource session,
-        UnderWay underWay,
+        Places underWay,
         KeyedRequests keyed,
         Drain writes,
         Supplier<Instant> cutOffSince) {
     /** The answer; empty when this node did not catch up with the cluster in time, and did nothing. */
     Optional<Answer> answer(Errand errand) {
-        if (!underWay.begin(errand.user().account())) {
+        Semaphore places = underWay.of(errand.user().account());
+        if (!places.tryAcquire()) {
             return Optional.of(Answer.of(RequestError.limit(
                     "maxConcurrentRequests", "an account has at most " + JmapLimits.MOST_REQUESTS + " at once")));
         }
@@ -45,7 +48,7 @@ record Requests(
                             : Optional.empty();
             };
         } finally {
-            underWay.end(errand.user().account());
+            places.release();
         }
     }
 

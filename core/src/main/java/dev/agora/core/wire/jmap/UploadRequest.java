@@ -7,12 +7,14 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.Reason;
+import dev.agora.core.runtime.Places;
 import dev.agora.core.wire.http.HttpBody;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
 import dev.agora.core.wire.jmap.email.BlobAccess;
 import java.nio.ByteBuffer;
+import java.util.concurrent.Semaphore;
 
 /** One upload (RFC 8620 §6.1), kept on disk while it comes in, and answered when a majority of the voters has it. Confined to its connection. */
 final class UploadRequest implements HttpBody {
@@ -21,7 +23,7 @@ final class UploadRequest implements HttpBody {
     private final AccountId account;
     private final MailObjects mail;
     private final long mostOctets;
-    private final UnderWay uploads;
+    private final Semaphore places;
     private final Spool content;
 
     /** Finds the account that gets the upload. It is asked before the first octet and after the last, because a right can end between them. */
@@ -31,21 +33,21 @@ final class UploadRequest implements HttpBody {
         AccountId account() throws RequestError;
     }
 
-    UploadRequest(HttpExchange exchange, Target target, MailObjects mail, long mostOctets, UnderWay uploads)
+    UploadRequest(HttpExchange exchange, Target target, MailObjects mail, long mostOctets, Places uploads)
             throws RequestError {
         this.target = target;
         this.account = target.account();
         if (exchange.request().contentLength().orElse(0) > mostOctets) {
             throw tooLarge(mostOctets);
         }
-        if (!uploads.begin(account)) {
+        this.places = uploads.of(account);
+        if (!places.tryAcquire()) {
             throw RequestError.limit(
                     "maxConcurrentUpload", "an account has at most " + JmapLimits.MOST_UPLOADS + " at once");
         }
         this.exchange = exchange;
         this.mail = mail;
         this.mostOctets = mostOctets;
-        this.uploads = uploads;
         this.content = mail.spool();
     }
 
@@ -96,6 +98,6 @@ final class UploadRequest implements HttpBody {
     @Override
     public void aborted() {
         content.close();
-        uploads.end(account);
+        places.release();
     }
 }
