@@ -31,10 +31,7 @@ record BlobCopy(BlobAccess blobs) {
             try {
                 copied.put(id, copy(from, id, account, context));
             } catch (MethodError error) {
-                if (error.isOfCall()) {
-                    throw error;
-                }
-                notCopied.set(id, error.json());
+                notCopied.set(id, error.ofObject());
             }
         }
         ObjectNode response = Json.object().put("fromAccountId", Ids.of(from)).put("accountId", Ids.of(account));

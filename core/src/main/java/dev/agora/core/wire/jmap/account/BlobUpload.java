@@ -43,10 +43,7 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
                 created.set(key, made);
                 context.created(key, made.path("id").asText());
             } catch (MethodError error) {
-                if (error.isOfCall()) {
-                    throw error;
-                }
-                notCreated.set(key, error.json());
+                notCreated.set(key, error.ofObject());
             }
         }
         ObjectNode response = Json.object().put("accountId", Ids.of(account));

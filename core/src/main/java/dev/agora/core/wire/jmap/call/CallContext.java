@@ -225,7 +225,7 @@ public final class CallContext {
         } catch (MethodError error) {
             fail(responses.size(), error);
         } catch (UnavailableException away) {
-            fail(responses.size(), MethodError.unreachable(other));
+            fail(responses.size(), MethodError.unreachable(other.writes()));
         }
     }
 

@@ -73,9 +73,11 @@ public final class JmapProcessor {
                 if (context.isUncertain() && method.writes()) {
                     throw new MethodError("serverUnavailable", "not tried: an earlier call has an unknown end");
                 }
-                callWhileAvailable(method, call, context);
+                call(method, call, context);
             } catch (MethodError error) {
                 context.fail(error);
+            } catch (UnavailableException away) {
+                context.fail(MethodError.unreachable(writes(call)));
             } catch (NoRoomException full) {
                 context.fail(new MethodError("requestTooLarge", String.valueOf(full.getMessage())));
             } catch (SearchNotReadyException later) {
@@ -106,14 +108,6 @@ public final class JmapProcessor {
                     "there is no method '" + call.method() + "' in the capabilities that the request uses");
         }
         return method;
-    }
-
-    private static void callWhileAvailable(JmapMethod method, JmapRequest.Call call, CallContext context) {
-        try {
-            call(method, call, context);
-        } catch (UnavailableException away) {
-            throw MethodError.unreachable(method);
-        }
     }
 
     private static void call(JmapMethod method, JmapRequest.Call call, CallContext context) {

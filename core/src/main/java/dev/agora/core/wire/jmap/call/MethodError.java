@@ -25,10 +25,9 @@ public final class MethodError extends RuntimeException {
         return new MethodError("invalidArguments", description);
     }
 
-    /** The store was away during a call of this method. */
-    static MethodError unreachable(JmapMethod method) {
-        return new MethodError(
-                method.writes() ? PARTIAL : "serverUnavailable", "this node cannot reach the mail at the moment");
+    /** The store was away during a call. One that {@code writes} may have changed something before. */
+    static MethodError unreachable(boolean writes) {
+        return new MethodError(writes ? PARTIAL : "serverUnavailable", "this node cannot reach the mail at the moment");
     }
 
     /** Properties of an object are wrong. */
@@ -40,6 +39,11 @@ public final class MethodError extends RuntimeException {
         return error;
     }
 
+    /** A client has set a property that objects do not have, or that only the server sets. */
+    public static MethodError notSettable(String property) {
+        return invalidProperties("'" + property + "' is no property that a client sets", property);
+    }
+
     /** The same error, which names one more property. */
     public MethodError about(String property) {
         ArrayNode properties = json.withArray("properties");
@@ -49,9 +53,12 @@ public final class MethodError extends RuntimeException {
         return this;
     }
 
-    /** Whether it ends the whole call, not one object's part of it. */
-    public boolean isOfCall() {
-        return OF_CALLS.contains(json.path("type").asText());
+    /** The error as that of one object among several. @throws MethodError this one, when it ends the whole call */
+    public ObjectNode ofObject() {
+        if (OF_CALLS.contains(json.path("type").asText())) {
+            throw this;
+        }
+        return json;
     }
 
     /** Whether it is not known what was done. */

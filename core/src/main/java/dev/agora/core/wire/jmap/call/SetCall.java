@@ -214,10 +214,7 @@ public final class SetCall {
 
     /** An object stays as it is; {@code failures} is the property of the response. @throws MethodError when that is the end of the whole call */
     public void failed(String failures, String id, MethodError error) {
-        if (error.isOfCall()) {
-            throw error;
-        }
-        put(failures, id, error.json());
+        put(failures, id, error.ofObject());
     }
 
     private void put(String name, String id, @Nullable ObjectNode value) {

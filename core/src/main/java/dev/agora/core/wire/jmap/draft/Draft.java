@@ -71,8 +71,7 @@ public final class Draft {
             }
             HeaderProperty header = Optional.ofNullable(CONVENIENT.get(name))
                     .or(() -> HeaderProperty.ofNew(name))
-                    .orElseThrow(() ->
-                            MethodError.invalidProperties("'" + name + "' is no property that a client sets", name));
+                    .orElseThrow(() -> MethodError.notSettable(name));
             String field = LinearText.lower(header.name());
             String lines = header.lines(property.getValue());
             if (field.startsWith("content-") || (!lines.isEmpty() && !names.add(field))) {

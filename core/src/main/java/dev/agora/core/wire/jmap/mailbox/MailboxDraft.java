@@ -55,9 +55,7 @@ final class MailboxDraft {
                 case "role" -> role = Optional.of(role(value));
                 case "sortOrder" -> sortOrder = Optional.of(value.isNull() ? 0 : order(value));
                 case "isSubscribed" -> isSubscribed = Optional.of(flag(value));
-                default ->
-                    throw MethodError.invalidProperties(
-                            "'" + property.getKey() + "' is no property that a client sets", property.getKey());
+                default -> throw MethodError.notSettable(property.getKey());
             }
         }
         if (name.isEmpty() && present.isEmpty()) {

@@ -202,7 +202,7 @@ public final class PushMethods {
         for (String property : object.propertyStream().map(Map.Entry::getKey).toList()) {
             boolean isNoCode = property.equals(CODE) && object.path(CODE).isNull(); // RFC 8620 §7.2
             if (!isNoCode && !List.of(DEVICE, URL, KEYS, EXPIRES, TYPES).contains(property)) {
-                throw MethodError.invalidProperties("'" + property + "' is no property that a client sets", property);
+                throw MethodError.notSettable(property);
             }
         }
         if (object.path(DEVICE).asText().isEmpty()) {

@@ -141,7 +141,7 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
                     && object.path(property).asText().equals("final");
             if (!isAsTheServerSets
                     && !List.of("identityId", "emailId", "envelope").contains(property)) {
-                throw MethodError.invalidProperties("'" + property + "' is no property that a client sets", property);
+                throw MethodError.notSettable(property);
             }
         }
         JsonNode envelope = object.path("envelope");
