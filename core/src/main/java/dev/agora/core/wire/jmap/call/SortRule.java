@@ -3,7 +3,9 @@ package dev.agora.core.wire.jmap.call;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mail.query.Collation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * One rule by which a query sorts (RFC 8620 §5.5).
@@ -38,6 +40,16 @@ public record SortRule(String property, boolean isAscending, JsonNode json) {
             all.add(new SortRule(rule.get("property").textValue(), isAscending.asBoolean(true), rule));
         }
         return all;
+    }
+
+    /** The order that the rules of a call ask for; {@code ascending} gives that of one rule, or throws {@link #unsupported}. */
+    public static <T> Comparator<T> order(Arguments arguments, Function<SortRule, Comparator<T>> ascending) {
+        Comparator<T> order = (_, _) -> 0;
+        for (SortRule rule : of(arguments)) {
+            Comparator<T> next = ascending.apply(rule);
+            order = order.thenComparing(rule.isAscending ? next : next.reversed());
+        }
+        return order;
     }
 
     /** The error of a property by which these objects are not sorted. */

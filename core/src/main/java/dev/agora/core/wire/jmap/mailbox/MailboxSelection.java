@@ -41,11 +41,13 @@ final class MailboxSelection {
     /** Names and the texts of the filter, each folded once and not for each pair. */
     private final Map<String, String> foldedTexts = new HashMap<>();
 
+    private final Map<String, String> sortKeys = new HashMap<>();
+
     MailboxSelection(Arguments arguments, Workspace workspace) {
         this.workspace = workspace;
         this.filter = arguments.get("filter");
         FilterTree.require(filter, CONDITIONS);
-        this.order = order(SortRule.of(arguments));
+        this.order = SortRule.order(arguments, this::order);
         this.sortsAsTree = arguments.flag("sortAsTree");
         this.filtersAsTree = arguments.flag("filterAsTree");
     }
@@ -138,19 +140,13 @@ final class MailboxSelection {
         return kept;
     }
 
-    private Comparator<MailboxObject> order(List<SortRule> rules) {
-        Map<String, String> keys = new HashMap<>();
-        Comparator<MailboxObject> order = (_, _) -> 0;
-        for (SortRule rule : rules) {
-            Comparator<MailboxObject> next = switch (rule.property()) {
-                case "sortOrder" -> Comparator.comparingInt(MailboxObject::sortOrder);
-                case "name" ->
-                    Comparator.comparing(mailbox ->
-                            keys.computeIfAbsent(MailboxMethods.nameOf(mailbox), name -> counted(Collation.key(name))));
-                default -> throw rule.unsupported();
-            };
-            order = order.thenComparing(rule.isAscending() ? next : next.reversed());
-        }
-        return order;
+    private Comparator<MailboxObject> order(SortRule rule) {
+        return switch (rule.property()) {
+            case "sortOrder" -> Comparator.comparingInt(MailboxObject::sortOrder);
+            case "name" ->
+                Comparator.comparing(mailbox ->
+                        sortKeys.computeIfAbsent(MailboxMethods.nameOf(mailbox), name -> counted(Collation.key(name))));
+            default -> throw rule.unsupported();
+        };
     }
 }

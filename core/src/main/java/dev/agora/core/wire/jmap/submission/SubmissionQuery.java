@@ -16,7 +16,6 @@ import dev.agora.core.wire.jmap.call.QueryDifference;
 import dev.agora.core.wire.jmap.call.QueryWindow;
 import dev.agora.core.wire.jmap.call.SortRule;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -68,11 +67,11 @@ final class SubmissionQuery {
     private static List<String> ids(AccountView view, Arguments arguments) {
         JsonNode filter = arguments.get("filter");
         FilterTree.require(filter, CONDITIONS);
-        List<ObjectNode> found = new ArrayList<>(Submission.all(view).stream()
+        return Submission.all(view).stream()
                 .filter(submission -> FilterTree.fits(filter, (property, value) -> fits(property, value, submission)))
-                .toList());
-        found.sort(order(SortRule.of(arguments)));
-        return found.stream().map(submission -> submission.path("id").asText()).toList();
+                .sorted(SortRule.order(arguments, SubmissionQuery::order))
+                .map(submission -> submission.path("id").asText())
+                .toList();
     }
 
     private static boolean fits(String property, JsonNode value, ObjectNode submission) {
@@ -95,18 +94,12 @@ final class SubmissionQuery {
         return Json.date(value).orElseThrow();
     }
 
-    private static Comparator<ObjectNode> order(List<SortRule> rules) {
-        Comparator<ObjectNode> order = (_, _) -> 0;
-        for (SortRule rule : rules) {
-            String property = SORTS.get(rule.property());
-            if (property == null) {
-                throw rule.unsupported();
-            }
-            Comparator<ObjectNode> next =
-                    Comparator.comparing(submission -> submission.path(property).asText());
-            order = order.thenComparing(rule.isAscending() ? next : next.reversed());
+    private static Comparator<ObjectNode> order(SortRule rule) {
+        String property = SORTS.get(rule.property());
+        if (property == null) {
+            throw rule.unsupported();
         }
-        return order;
+        return Comparator.comparing(submission -> submission.path(property).asText());
     }
 
     private static boolean isIds(JsonNode value) {
