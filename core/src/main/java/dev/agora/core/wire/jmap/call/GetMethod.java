@@ -2,12 +2,15 @@ package dev.agora.core.wire.jmap.call;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Ids;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** A {@code /get} method (RFC 8620 §5.1) over objects that a {@link Reader} gives. */
 public record GetMethod(Set<String> properties, Reader reader) implements JmapMethod.Answer {
@@ -19,6 +22,12 @@ public record GetMethod(Set<String> properties, Reader reader) implements JmapMe
     public interface Reader {
         /** At least the objects with these ids, or all when none are given, with all their properties; and the state at that moment. */
         Objects read(AccountId account, Optional<Set<String>> ids, CallContext context);
+    }
+
+    /** Reads all objects of a type, of which an account has few. */
+    public static Reader all(ChangeType type, Function<AccountView, List<ObjectNode>> objects) {
+        return (account, _, context) ->
+                context.read(account, view -> new Objects(ChangesMethod.State.of(view, type), objects.apply(view)));
     }
 
     /** Objects and the state in which they are. */

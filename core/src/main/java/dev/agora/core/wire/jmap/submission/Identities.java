@@ -4,14 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agora.core.mail.objects.AccountView;
-import dev.agora.core.model.AccountId;
-import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
-import dev.agora.core.wire.jmap.call.CallContext;
-import dev.agora.core.wire.jmap.call.ChangesMethod;
-import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.Patch;
@@ -34,11 +29,6 @@ final class Identities {
     private static final String MAY_DELETE = "mayDelete";
 
     private Identities() {}
-
-    static GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
-        return context.read(
-                account, view -> new GetMethod.Objects(ChangesMethod.State.of(view, ChangeType.IDENTITY), all(view)));
-    }
 
     private static String id(ObjectNode identity) {
         return identity.path("id").asText();

@@ -3,18 +3,12 @@ package dev.agora.core.wire.jmap.submission;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.SmallObject;
-import dev.agora.core.model.AccountId;
-import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.submission.Outgoing;
-import dev.agora.core.wire.jmap.call.CallContext;
-import dev.agora.core.wire.jmap.call.ChangesMethod;
-import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.SmallObjects;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** The JSON form of submissions (RFC 8621 §7). Each is final from the start: the smarthost has the mail. */
@@ -32,12 +26,6 @@ final class Submission {
             "mdnBlobIds");
 
     private Submission() {}
-
-    static GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
-        return context.read(
-                account,
-                view -> new GetMethod.Objects(ChangesMethod.State.of(view, ChangeType.EMAIL_SUBMISSION), all(view)));
-    }
 
     /** All submissions, the oldest first. */
     static List<ObjectNode> all(AccountView view) {

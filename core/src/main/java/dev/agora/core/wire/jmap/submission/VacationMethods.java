@@ -4,14 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.SmallObject;
-import dev.agora.core.model.AccountId;
-import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.submission.Vacation;
-import dev.agora.core.wire.jmap.call.CallContext;
-import dev.agora.core.wire.jmap.call.ChangesMethod;
-import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.Patch;
@@ -31,11 +26,8 @@ final class VacationMethods {
 
     private VacationMethods() {}
 
-    static GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
-        return context.read(
-                account,
-                view -> new GetMethod.Objects(
-                        ChangesMethod.State.of(view, ChangeType.VACATION_RESPONSE), List.of(json(stored(view)))));
+    static List<ObjectNode> all(AccountView view) {
+        return List.of(json(stored(view)));
     }
 
     private static Vacation stored(AccountView view) {
