@@ -110,6 +110,10 @@ public sealed interface ImapCommand {
 
     /** CREATE; the special uses asked for, {@code \Sent} (RFC 6154 §3), empty for none. */
     record Create(String tag, String mailbox, List<String> uses) implements OfAccount {
+        /** All special uses (RFC 6154 §2, RFC 8457). */
+        public static final List<String> USES =
+                List.of("\\All", "\\Archive", "\\Drafts", "\\Flagged", "\\Important", "\\Junk", "\\Sent", "\\Trash");
+
         /** Copies the list. */
         public Create {
             uses = List.copyOf(uses);

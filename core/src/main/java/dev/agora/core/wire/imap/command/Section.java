@@ -39,6 +39,13 @@ public record Section(List<Integer> part, Text text, List<String> fields, boolea
         /** The body of the message or of the message in a part. */
         TEXT,
         /** The MIME header of a part. */
-        MIME
+        MIME;
+
+        private final String word = name().replace('_', '.');
+
+        /** The word of the protocol; {@link #ALL} has none. */
+        public String word() {
+            return this == ALL ? "" : word;
+        }
     }
 }

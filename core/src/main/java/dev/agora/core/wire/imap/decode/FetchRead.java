@@ -152,7 +152,10 @@ final class FetchRead {
                 break;
             }
         }
-        Section.Text text = text(word, part);
+        Section.Text text = text(word);
+        if (text == Section.Text.MIME && part.isEmpty()) {
+            throw new BadSyntax("MIME needs a part number");
+        }
         List<String> fields = List.of();
         if (text == Section.Text.HEADER_FIELDS || text == Section.Text.HEADER_FIELDS_NOT) {
             tokens.space();
@@ -183,21 +186,9 @@ final class FetchRead {
         return LinearText.upper(word.toString());
     }
 
-    private static Section.Text text(String word, List<Integer> part) throws BadSyntax {
-        return switch (word) {
-            case "" -> Section.Text.ALL;
-            case "HEADER" -> Section.Text.HEADER;
-            case "HEADER.FIELDS" -> Section.Text.HEADER_FIELDS;
-            case "HEADER.FIELDS.NOT" -> Section.Text.HEADER_FIELDS_NOT;
-            case "TEXT" -> Section.Text.TEXT;
-            case "MIME" -> {
-                if (part.isEmpty()) {
-                    throw new BadSyntax("MIME needs a part number");
-                }
-                yield Section.Text.MIME;
-            }
-            default -> throw new BadSyntax("Unknown section " + shown(word));
-        };
+    private static Section.Text text(String word) throws BadSyntax {
+        return Tokens.oneOf(Section.Text.values(), Section.Text::word, word)
+                .orElseThrow(() -> new BadSyntax("Unknown section " + shown(word)));
     }
 
     private String fieldName() throws BadSyntax {

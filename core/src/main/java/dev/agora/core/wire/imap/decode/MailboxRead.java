@@ -10,15 +10,11 @@ import dev.agora.core.wire.imap.command.StatusItem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Reads the arguments of commands about mailboxes: LIST, STATUS, SELECT, CREATE (RFC 9051 §6.3, §9). */
 final class MailboxRead {
     /** Each letter may be compared with each mailbox. */
     private static final int MOST_IN_PATTERNS = 4096;
-
-    private static final Set<String> USES =
-            Set.of("\\all", "\\archive", "\\drafts", "\\flagged", "\\junk", "\\sent", "\\trash", "\\important");
 
     private MailboxRead() {}
 
@@ -98,11 +94,11 @@ final class MailboxRead {
 
     private static String use(Tokens tokens) throws BadSyntax {
         tokens.expect('\\');
-        String name = LinearText.lower(tokens.atom());
-        if (!USES.contains("\\" + name)) {
-            throw BadSyntax.refusal("[USEATTR] No such special use");
-        }
-        return "\\" + LinearText.upper(name.substring(0, 1)) + name.substring(1);
+        String name = "\\" + tokens.atom();
+        return ImapCommand.Create.USES.stream()
+                .filter(name::equalsIgnoreCase)
+                .findFirst()
+                .orElseThrow(() -> BadSyntax.refusal("[USEATTR] No such special use"));
     }
 
     static ImapCommand list(String tag, Tokens tokens) throws BadSyntax {

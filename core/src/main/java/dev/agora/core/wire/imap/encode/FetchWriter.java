@@ -191,7 +191,7 @@ public final class FetchWriter {
     private void body(FetchItem.Body item, MessageContent content) {
         Section section = item.section();
         out.raw("BODY[" + path(section.part()));
-        String word = word(section.text());
+        String word = section.text().word();
         out.raw(section.part().isEmpty() || word.isEmpty() ? word : "." + word);
         if (!section.fields().isEmpty()) {
             out.raw(" (");
@@ -209,17 +209,6 @@ public final class FetchWriter {
 
     private static String path(List<Integer> part) {
         return part.isEmpty() ? "" : part.stream().map(String::valueOf).collect(Collectors.joining("."));
-    }
-
-    private static String word(Section.Text text) {
-        return switch (text) {
-            case ALL -> "";
-            case HEADER -> "HEADER";
-            case HEADER_FIELDS -> "HEADER.FIELDS";
-            case HEADER_FIELDS_NOT -> "HEADER.FIELDS.NOT";
-            case TEXT -> "TEXT";
-            case MIME -> "MIME";
-        };
     }
 
     private void origin(Optional<Partial> partial) {

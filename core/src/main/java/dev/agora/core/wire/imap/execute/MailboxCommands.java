@@ -6,14 +6,10 @@ import dev.agora.core.model.Ids;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Reason;
 import dev.agora.core.wire.imap.command.ImapCommand;
-import java.util.List;
 import java.util.Optional;
 
 /** CREATE, DELETE, RENAME, SUBSCRIBE and UNSUBSCRIBE (RFC 9051 §6.3.4 to §6.3.8). */
 final class MailboxCommands {
-    /** RFC 6154 §2, RFC 8457. */
-    private static final List<String> USES =
-            List.of("\\All", "\\Archive", "\\Drafts", "\\Flagged", "\\Important", "\\Junk", "\\Sent", "\\Trash");
 
     private final Client client;
 
@@ -22,8 +18,8 @@ final class MailboxCommands {
     }
 
     void create(ImapCommand.Create create) {
-        if (create.uses().size() > 1 || !USES.containsAll(create.uses())) {
-            client.out.tagged(create.tag(), "NO [USEATTR] A mailbox may have one special use of " + USES);
+        if (create.uses().size() > 1) {
+            client.out.tagged(create.tag(), "NO [USEATTR] A mailbox may have one special use of " + ImapCommand.Create.USES);
             return;
         }
         Optional<String> role = create.uses().stream().findFirst().map(use -> LinearText.lower(use.substring(1)));
