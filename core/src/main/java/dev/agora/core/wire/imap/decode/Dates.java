@@ -20,7 +20,7 @@ final class Dates {
 
     /** A date, quoted or not. */
     static LocalDate date(Tokens tokens) throws BadSyntax {
-        String text = new String(tokens.astring(), StandardCharsets.ISO_8859_1);
+        String text = tokens.octets();
         Matcher matcher = DATE.matcher(text);
         if (!matcher.matches()) {
             throw new BadSyntax("Expected a date like 1-Feb-2026");

@@ -8,7 +8,6 @@ import dev.agora.core.wire.imap.command.MessageSet;
 import dev.agora.core.wire.imap.command.Page;
 import dev.agora.core.wire.imap.command.Partial;
 import dev.agora.core.wire.imap.command.Section;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,11 +34,7 @@ final class FetchRead {
 
     /** The items of a list whose opening parenthesis was read. */
     static List<FetchItem> rest(Tokens tokens) throws BadSyntax {
-        FetchRead read = new FetchRead(tokens);
-        List<FetchItem> items = new ArrayList<>();
-        do {
-            items.add(read.item());
-        } while (tokens.skip(' '));
+        List<FetchItem> items = tokens.several(new FetchRead(tokens)::item);
         tokens.expect(')');
         if (items.size() > MOST_ITEMS) {
             throw new BadSyntax("At most " + MOST_ITEMS + " items");
@@ -192,7 +187,7 @@ final class FetchRead {
     }
 
     private String fieldName() throws BadSyntax {
-        String name = new String(tokens.astring(), StandardCharsets.ISO_8859_1);
+        String name = tokens.octets();
         boolean isName =
                 !name.isEmpty() && name.chars().allMatch(letter -> letter > 0x20 && letter < 0x7F && letter != ':');
         if (!isName) {

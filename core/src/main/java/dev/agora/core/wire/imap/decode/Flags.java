@@ -1,6 +1,5 @@
 package dev.agora.core.wire.imap.decode;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,14 +36,7 @@ final class Flags {
 
     /** Flags in parentheses or bare to the end of the command (RFC 9051 §9 store-att-flags). */
     static Set<String> listOrBare(Tokens tokens) throws BadSyntax {
-        if (tokens.peek() == '(') {
-            return list(tokens);
-        }
-        List<String> flags = new ArrayList<>();
-        do {
-            flags.add(flag(tokens));
-        } while (tokens.skip(' '));
-        return bounded(flags);
+        return tokens.peek() == '(' ? list(tokens) : bounded(tokens.several(() -> flag(tokens)));
     }
 
     private static Set<String> bounded(List<String> flags) throws BadSyntax {

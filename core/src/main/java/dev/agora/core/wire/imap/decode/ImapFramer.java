@@ -219,11 +219,8 @@ public final class ImapFramer {
         Announcement announced = Announcement.atEndOf(line);
         release();
         if (wasSkipped) {
-            if (announced != null && !announced.synchronising()) {
-                return Optional.of(fatal("Line too long, at most " + limits.lineBytes() + " octets"));
-            }
-            reset();
-            return Optional.of(new Frame.LineTooLong(tag, "Line too long, at most " + limits.lineBytes() + " octets"));
+            String text = "Line too long, at most " + limits.lineBytes() + " octets";
+            return refuse(announced, new Frame.LineTooLong(tag, text), text);
         }
         lineTotal += line.length;
         if (announced == null) {
@@ -241,19 +238,11 @@ public final class ImapFramer {
         long limit = isMessage ? limits.messageBytes() - messageTotal : limits.literalBytes() - literalTotal;
         if (literals.size() >= limits.literals()) {
             String text = "At most " + limits.literals() + " literals in one command";
-            if (!announced.synchronising()) {
-                return Optional.of(fatal(text));
-            }
-            reset();
-            return Optional.of(new Frame.LineTooLong(tag, text));
+            return refuse(announced, new Frame.LineTooLong(tag, text), text);
         }
         if (announced.octets() > limit) {
-            if (!announced.synchronising()) {
-                return Optional.of(
-                        fatal((isMessage ? "[TOOBIG] " : "") + "Literal too large, at most " + limit + " octets"));
-            }
-            reset();
-            return Optional.of(new Frame.LiteralTooLarge(tag, announced.octets(), limit, isMessage));
+            String text = (isMessage ? "[TOOBIG] " : "") + "Literal too large, at most " + limit + " octets";
+            return refuse(announced, new Frame.LiteralTooLarge(tag, announced.octets(), limit, isMessage), text);
         }
         if (isMessage) {
             messageTotal += announced.octets();
@@ -273,6 +262,15 @@ public final class ImapFramer {
         }
         Matcher upload = UPLOAD.matcher(text(lines.getFirst().array()));
         return upload.matches() && (lines.size() > 1 || !upload.group(1).isEmpty());
+    }
+
+    /** Drops the command. When a literal follows without leave, the stream cannot be followed and ends with {@code farewell}. */
+    private Optional<Frame> refuse(@Nullable Announcement announced, Frame refusal, String farewell) {
+        if (announced != null && !announced.synchronising()) {
+            return Optional.of(fatal(farewell));
+        }
+        reset();
+        return Optional.of(refusal);
     }
 
     private Frame fatal(String text) {

@@ -164,9 +164,7 @@ public final class ImapParser {
 
     private ImapCommand id() throws BadSyntax {
         if (tokens.peek() != '(') {
-            if (!tokens.word().equals("NIL")) {
-                throw new BadSyntax("ID takes a list or NIL");
-            }
+            tokens.expectWord("NIL", "ID takes a list or NIL");
         } else if (tokens.list(this::idField).size() > MOST_ID_FIELDS) {
             throw new BadSyntax("ID takes at most " + MOST_ID_FIELDS + " fields");
         }
@@ -195,9 +193,7 @@ public final class ImapParser {
         MessageSet set = set();
         OptionalLong unchangedSince = OptionalLong.empty();
         if (tokens.skip('(')) {
-            if (!tokens.word().equals("UNCHANGEDSINCE")) {
-                throw new BadSyntax("Unknown STORE modifier");
-            }
+            tokens.expectWord("UNCHANGEDSINCE", "Unknown STORE modifier");
             tokens.space();
             unchangedSince = OptionalLong.of(tokens.number(Long.MAX_VALUE));
             tokens.expect(')');

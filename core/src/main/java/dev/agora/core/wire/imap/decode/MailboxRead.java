@@ -82,9 +82,7 @@ final class MailboxRead {
         String mailbox = tokens.mailbox();
         List<String> uses = List.of();
         if (tokens.skip(' ') && tokens.skip('(')) {
-            if (!tokens.word().equals("USE")) {
-                throw new BadSyntax("Unknown parameter of CREATE");
-            }
+            tokens.expectWord("USE", "Unknown parameter of CREATE");
             tokens.space();
             uses = tokens.list(() -> use(tokens));
             tokens.expect(')');
@@ -148,9 +146,7 @@ final class MailboxRead {
     }
 
     private static ListReturn returns(ListReturn implied, Tokens tokens) throws BadSyntax {
-        if (!tokens.word().equals("RETURN")) {
-            throw new BadSyntax("Expected RETURN after the patterns");
-        }
+        tokens.expectWord("RETURN", "Expected RETURN after the patterns");
         tokens.space();
         List<StatusItem> status = new ArrayList<>();
         List<String> metadata = new ArrayList<>();

@@ -2,8 +2,6 @@ package dev.agora.core.wire.imap.decode;
 
 import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.imap.command.ImapCommand;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,10 +36,7 @@ final class MetadataRead {
             options();
             isList = tokens.skip('(');
         }
-        List<String> entries = new ArrayList<>();
-        do {
-            entries.add(path(tokens, true));
-        } while (isList && tokens.skip(' '));
+        List<String> entries = isList ? tokens.several(() -> path(tokens, true)) : List.of(path(tokens, true));
         if (isList) {
             tokens.expect(')');
         }
@@ -107,7 +102,7 @@ final class MetadataRead {
 
     /** The same, or {@code /private} or {@code /shared} itself, below which a client may look for all there is. */
     private static String path(Tokens tokens, boolean mayBeRoot) throws BadSyntax {
-        String name = LinearText.lower(new String(tokens.astring(), StandardCharsets.ISO_8859_1));
+        String name = LinearText.lower(tokens.octets());
         String below = mayBeRoot ? name + "/" : name;
         boolean isPath = (below.startsWith("/private/") || below.startsWith("/shared/"))
                 && !name.contains("//")

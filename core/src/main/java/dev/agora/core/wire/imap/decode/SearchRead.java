@@ -145,7 +145,7 @@ final class SearchRead {
     }
 
     private void charset() throws BadSyntax {
-        String name = LinearText.upper(new String(tokens.astring(), StandardCharsets.ISO_8859_1));
+        String name = LinearText.upper(tokens.octets());
         try {
             if (!Charset.isSupported(name)) {
                 throw BadSyntax.refusal(BAD_CHARSET);
@@ -296,7 +296,7 @@ final class SearchRead {
     }
 
     private SearchKey header() throws BadSyntax {
-        String field = new String(tokens.astring(), StandardCharsets.ISO_8859_1);
+        String field = tokens.octets();
         tokens.space();
         return new SearchKey.Header(field, text());
     }

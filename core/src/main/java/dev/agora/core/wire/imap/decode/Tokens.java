@@ -149,6 +149,13 @@ final class Tokens {
         return LinearText.upper(atom());
     }
 
+    /** Passes the word that must come next; {@code otherwise} tells the client that it does not. */
+    void expectWord(String expected, String otherwise) throws BadSyntax {
+        if (!word().equals(expected)) {
+            throw new BadSyntax(otherwise);
+        }
+    }
+
     /** A word that ends before a bracket or an angle too: the name of a fetch item. */
     String itemName() throws BadSyntax {
         return LinearText.upper(slice(pass(next -> Atom.mayHave(next) && next != '[' && next != '<', "an item")));
@@ -268,6 +275,11 @@ final class Tokens {
         }
     }
 
+    /** An astring with a character for each octet. */
+    String octets() throws BadSyntax {
+        return new String(astring(), StandardCharsets.ISO_8859_1);
+    }
+
     /** An astring in UTF-8. */
     String text() throws BadSyntax {
         return decode(astring(), StandardCharsets.UTF_8);
@@ -357,14 +369,20 @@ final class Tokens {
     /** Items in parentheses, parted by spaces. */
     <T> List<T> list(Item<T> item) throws BadSyntax {
         expect('(');
-        List<T> items = new ArrayList<>();
         if (skip(')')) {
-            return items;
+            return List.of();
         }
+        List<T> items = several(item);
+        expect(')');
+        return items;
+    }
+
+    /** One item or more, parted by spaces. */
+    <T> List<T> several(Item<T> item) throws BadSyntax {
+        List<T> items = new ArrayList<>();
         do {
             items.add(item.read());
         } while (skip(' '));
-        expect(')');
         return items;
     }
 
