@@ -194,13 +194,7 @@ public final class FetchWriter {
         String word = section.text().word();
         out.raw(section.part().isEmpty() || word.isEmpty() ? word : "." + word);
         if (!section.fields().isEmpty()) {
-            out.raw(" (");
-            String blank = "";
-            for (String field : section.fields()) {
-                out.raw(blank).astring(field);
-                blank = " ";
-            }
-            out.raw(")");
+            out.raw(" ").list(section.fields(), out::astring);
         }
         out.raw("]");
         origin(item.partial());
@@ -235,12 +229,7 @@ public final class FetchWriter {
     private void binary(FetchItem.Binary item, MessageContent content) {
         out.raw("BINARY[" + path(item.part()) + "]");
         origin(item.partial());
-        Optional<Slice> octets = partial(content.binary(item.part()), item.partial());
-        if (octets.isPresent()) {
-            out.binary(octets.get());
-        } else {
-            out.raw("NIL");
-        }
+        partial(content.binary(item.part()), item.partial()).ifPresentOrElse(out::binary, () -> out.raw("NIL"));
     }
 
     private void binarySize(FetchItem.BinarySize item, MessageContent content) {

@@ -260,6 +260,17 @@ public final class ImapWriter {
         return utf8 ? string(name.getBytes(StandardCharsets.UTF_8)) : string(ModifiedUtf7.encode(name));
     }
 
+    /** Things in parentheses, parted by blanks; NIL when there are none. {@code writing} writes one of them. */
+    public <T> ImapWriter list(Collection<T> things, Consumer<T> writing) {
+        String before = "(";
+        for (T thing : things) {
+            raw(before);
+            writing.accept(thing);
+            before = " ";
+        }
+        return raw(things.isEmpty() ? "NIL" : ")");
+    }
+
     /** Flags in parentheses, as they are spelt. */
     public ImapWriter flags(Collection<String> flags) {
         return raw("(" + String.join(" ", flags) + ")");

@@ -71,13 +71,9 @@ public final class MailboxWriter {
      * @param appendLimit largest message in octets
      */
     public void status(MailboxInfo mailbox, List<StatusItem> items, long recent, long deletedOctets, long appendLimit) {
-        out.raw("* STATUS ").mailbox(mailbox.name()).raw(" (");
-        String blank = "";
-        for (StatusItem item : items) {
-            out.raw(blank + item.word() + " " + value(item, mailbox, recent, deletedOctets, appendLimit));
-            blank = " ";
-        }
-        out.raw(")").end();
+        out.raw("* STATUS ").mailbox(mailbox.name()).raw(" ");
+        out.list(items, item -> out.raw(item.word() + " " + value(item, mailbox, recent, deletedOctets, appendLimit)));
+        out.end();
     }
 
     private static String value(

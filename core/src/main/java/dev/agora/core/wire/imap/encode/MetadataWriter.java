@@ -16,18 +16,12 @@ public final class MetadataWriter {
 
     /** Entries with their values; NIL for those without one. */
     public void values(String mailbox, SortedMap<String, Optional<byte[]>> entries) {
-        out.raw("* METADATA ").mailbox(mailbox);
-        String before = " (";
-        for (var entry : entries.entrySet()) {
-            out.raw(before).astring(entry.getKey()).raw(" ");
-            before = " ";
-            if (entry.getValue().isPresent()) {
-                value(entry.getValue().get());
-            } else {
-                out.raw("NIL");
-            }
-        }
-        out.raw(")").end();
+        out.raw("* METADATA ").mailbox(mailbox).raw(" ");
+        out.list(entries.entrySet(), entry -> {
+            out.astring(entry.getKey()).raw(" ");
+            entry.getValue().ifPresentOrElse(this::value, () -> out.raw("NIL"));
+        });
+        out.end();
     }
 
     private void value(byte[] octets) {

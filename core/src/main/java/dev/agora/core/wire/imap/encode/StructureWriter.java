@@ -6,7 +6,6 @@ import dev.agora.core.mime.FieldValue;
 import dev.agora.core.mime.MediaType;
 import dev.agora.core.mime.PartStructure;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Writes ENVELOPE, BODY and BODYSTRUCTURE (RFC 9051 §7.5.2, §9 envelope, body). Confined to its connection. */
@@ -124,31 +123,13 @@ final class StructureWriter {
     }
 
     private void languages(String field) {
-        if (field.isEmpty()) {
-            out.raw("NIL");
-            return;
-        }
-        out.raw("(");
-        String blank = "";
-        for (String language : field.split(",", 16)) {
-            out.raw(blank).string(downgrade.token(language.strip()));
-            blank = " ";
-        }
-        out.raw(")");
+        List<String> languages = field.isEmpty() ? List.of() : List.of(field.split(",", 16));
+        out.list(languages, language -> out.string(downgrade.token(language.strip())));
     }
 
     private void parameters(FieldValue field) {
-        Map<String, String> parameters = downgrade.parameters(field);
-        if (parameters.isEmpty()) {
-            out.raw("NIL");
-            return;
-        }
-        out.raw("(");
-        String blank = "";
-        for (Map.Entry<String, String> parameter : parameters.entrySet()) {
-            out.raw(blank).string(parameter.getKey()).raw(" ").string(parameter.getValue());
-            blank = " ";
-        }
-        out.raw(")");
+        out.list(
+                downgrade.parameters(field).entrySet(),
+                parameter -> out.string(parameter.getKey()).raw(" ").string(parameter.getValue()));
     }
 }
