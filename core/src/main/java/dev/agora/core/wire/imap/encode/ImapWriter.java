@@ -60,7 +60,8 @@ public final class ImapWriter {
         utf8 = enabled;
     }
 
-    boolean isUtf8() {
+    /** See {@link #utf8(boolean)}. */
+    public boolean isUtf8() {
         return utf8;
     }
 

@@ -70,7 +70,7 @@ final class AppendCommand {
      * After ENABLE UTF8=ACCEPT Python's imaplib sends the words of RFC 6855 §4 inside the literal, where they would be the first line of the header.
      */
     private Spool unwrapped(Spool message) {
-        if (!client.enabled.isUtf8 || !message.startsWith(WRAPPED) || message.octets() <= WRAPPED.length()) {
+        if (!client.out.isUtf8() || !message.startsWith(WRAPPED) || message.octets() <= WRAPPED.length()) {
             return message;
         }
         try (message) {

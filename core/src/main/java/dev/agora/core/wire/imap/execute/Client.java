@@ -442,7 +442,6 @@ public final class Client {
     /** The extensions that a client has enabled, by ENABLE or by using them. */
     static final class Enabled {
         boolean isRev2;
-        boolean isUtf8;
         /** Flags are told with their MODSEQ (RFC 7162 §3.1). */
         boolean isCondstore;
 

@@ -32,7 +32,7 @@ public final class Commands {
             logins.response(raw.firstLine());
             return;
         }
-        switch (ImapParser.parse(raw, client.enabled.isUtf8)) {
+        switch (ImapParser.parse(raw, client.out.isUtf8())) {
             case ParseResult.Parsed(ImapCommand command) -> take(command, raw.octets());
             case ParseResult.ParseFailure(String tag, String text) -> {
                 finish();

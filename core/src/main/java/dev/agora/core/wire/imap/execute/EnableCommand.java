@@ -27,9 +27,9 @@ final class EnableCommand {
         switch (capability) {
             case "IMAP4REV2" -> {
                 client.enabled.isRev2 = true;
-                useUtf8();
+                client.out.utf8(true);
             }
-            case "UTF8=ACCEPT" -> useUtf8();
+            case "UTF8=ACCEPT" -> client.out.utf8(true);
             case "CONDSTORE" -> client.useCondstore();
             case "QRESYNC" -> {
                 client.useCondstore();
@@ -40,10 +40,5 @@ final class EnableCommand {
             }
         }
         return true;
-    }
-
-    private void useUtf8() {
-        client.enabled.isUtf8 = true;
-        client.out.utf8(true);
     }
 }
