@@ -83,10 +83,9 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     }
 
     private void settle() {
-        Runnable pending = deadline;
-        deadline = null;
-        if (pending != null) {
-            pending.run();
+        if (deadline != null) {
+            deadline.run();
+            deadline = null;
         }
     }
 
@@ -219,11 +218,7 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
 
     /** The answer goes on for long and is the last one: gives back what only requests need. */
     private void stream(Duration mostSilence) {
-        HttpReader open = reader;
-        reader = null;
-        if (open != null) {
-            open.close();
-        }
+        closeReader();
         connection.idleTimeout(mostSilence);
         connection.rest();
     }
@@ -281,10 +276,13 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
         if (open != null) {
             open.closed();
         }
-        HttpReader left = reader;
-        reader = null;
-        if (left != null) {
-            left.close();
+        closeReader();
+    }
+
+    private void closeReader() {
+        if (reader != null) {
+            reader.close();
+            reader = null;
         }
     }
 }

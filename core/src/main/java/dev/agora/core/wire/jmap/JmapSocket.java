@@ -109,10 +109,9 @@ final class JmapSocket implements WebSocket.Taker {
     }
 
     private void disable() {
-        ChangeFeed open = feed;
-        feed = null;
-        if (open != null) {
-            open.close();
+        if (feed != null) {
+            feed.close();
+            feed = null;
         }
     }
 

@@ -96,10 +96,9 @@ final class LmtpSession {
 
     /** The next action, or empty when the input was used up without one. Takes no byte beyond what the action needs. */
     Optional<LmtpAction> next(ByteBuffer input, boolean offersTls) {
-        MessageBody open = body;
-        if (isData && open != null) {
-            isData = !open.takeData(input);
-            return isData ? Optional.empty() : Optional.of(complete(open));
+        if (isData && body != null) {
+            isData = !body.takeData(input);
+            return isData ? Optional.empty() : Optional.of(complete(body));
         }
         if (chunkLeft > 0) {
             return chunk(input);
@@ -292,11 +291,10 @@ final class LmtpSession {
 
     private Optional<LmtpAction> chunk(ByteBuffer input) {
         int count = (int) Math.min(chunkLeft, input.remaining());
-        MessageBody open = body;
-        if (open == null) {
+        if (body == null) {
             input.position(input.position() + count);
         } else {
-            open.takeChunk(input, count);
+            body.takeChunk(input, count);
         }
         chunkLeft -= count;
         return chunkLeft == 0 ? Optional.of(chunkEnded()) : Optional.empty();
@@ -348,9 +346,8 @@ final class LmtpSession {
 
     private void resetTransaction() {
         room.giveBack();
-        MessageBody open = body;
-        if (open != null) {
-            open.spool().close();
+        if (body != null) {
+            body.spool().close();
         }
         sender = null;
         recipients.clear();

@@ -32,8 +32,7 @@ public final class Octets {
 
     /** Number of bytes. */
     public long size() {
-        Spool held = spool;
-        return held == null ? bytes.length : held.octets();
+        return spool == null ? bytes.length : spool.octets();
     }
 
     /** Whether they are in a spool. */
@@ -51,21 +50,18 @@ public final class Octets {
 
     /** The same bytes without a spool. @throws java.util.NoSuchElementException when they are more than {@link Spool#MOST_IN_MEMORY} */
     public Octets inMemory() {
-        Spool held = spool;
-        return held == null ? this : owning(held.bytes().orElseThrow());
+        return spool == null ? this : owning(spool.bytes().orElseThrow());
     }
 
     /** The header of the message that they are, see {@link Spool#header}. */
     public HeaderBlock header() {
-        Spool held = spool;
-        return held == null ? HeaderBlock.of(MessageBytes.of(bytes)) : held.header();
+        return spool == null ? HeaderBlock.of(MessageBytes.of(bytes)) : spool.header();
     }
 
     /** The spool they are in, or one from {@code spools} that they are put into. */
     public Spool intoSpool(Supplier<Spool> spools) {
-        Spool held = spool;
-        if (held != null) {
-            return held;
+        if (spool != null) {
+            return spool;
         }
         Spool filled = spools.get();
         filled.write(ByteBuffer.wrap(bytes), bytes.length);
@@ -74,9 +70,8 @@ public final class Octets {
 
     /** Closes the spool, if they are in one. Idempotent. */
     public void release() {
-        Spool held = spool;
-        if (held != null) {
-            held.close();
+        if (spool != null) {
+            spool.close();
         }
     }
 

@@ -72,9 +72,8 @@ public final class ImapFramer {
 
     /** Forgets what has come of an incomplete command: after STARTTLS, at the end. */
     public void reset() {
-        Spool open = spool;
-        if (open != null) {
-            open.close();
+        if (spool != null) {
+            spool.close();
         }
         literals.forEach(Octets::release);
         clear();
@@ -250,8 +249,7 @@ public final class ImapFramer {
             literalTotal += announced.octets();
         }
         literalOctets = (int) announced.octets();
-        Supplier<Spool> source = spools;
-        spool = isMessage && source != null ? source.get() : null;
+        spool = isMessage && spools != null ? spools.get() : null;
         return announced.synchronising() ? Optional.of(new Frame.Continuation()) : Optional.empty();
     }
 

@@ -15,6 +15,7 @@ import dev.agora.core.wire.imap.encode.ImapWriter;
 import dev.agora.core.wire.net.ClosingLog;
 import dev.agora.core.wire.net.Connection;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -154,11 +155,7 @@ public final class Client {
     }
 
     Sessions.Session session() {
-        Sessions.Session open = session;
-        if (open == null) {
-            throw new IllegalStateException("no account before login");
-        }
-        return open;
+        return Objects.requireNonNull(session, "no account before login");
     }
 
     /** Counts the memory of the present command, until it ends. */
@@ -183,11 +180,7 @@ public final class Client {
     }
 
     SelectedMailbox selected() {
-        SelectedMailbox open = selected;
-        if (open == null) {
-            throw new IllegalStateException("no mailbox is selected");
-        }
-        return open;
+        return Objects.requireNonNull(selected, "no mailbox is selected");
     }
 
     void select(SelectedMailbox mailbox) {
