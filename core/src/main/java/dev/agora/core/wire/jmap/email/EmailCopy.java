@@ -2,7 +2,6 @@ package dev.agora.core.wire.jmap.email;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mime.MessageBytes;
@@ -16,7 +15,6 @@ import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
-import dev.agora.core.wire.jmap.call.Results;
 import dev.agora.core.wire.jmap.call.SetCall;
 import dev.agora.core.wire.jmap.call.SetMethod;
 import java.util.Optional;
@@ -78,10 +76,7 @@ record EmailCopy(JmapMethod set) {
         }
         MessageBytes bytes = BlobAccess.bytes(context.mail().bytes(original).intact())
                 .orElseThrow(() -> new MethodError("notFound", "message " + id + " is gone"));
-        try (Spool message = context.mail().spool()) {
-            message.write(Slice.of(bytes));
-            return EmailSet.created(Results.require(context.mail().create(call.account(), message, placing)));
-        }
+        return EmailSet.store(call, Slice.of(bytes), placing);
     }
 
     private void destroy(Arguments arguments, ArrayNode originals, CallContext context) {

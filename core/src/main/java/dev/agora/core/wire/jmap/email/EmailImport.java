@@ -1,7 +1,6 @@
 package dev.agora.core.wire.jmap.email;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.MessageBytes;
@@ -12,7 +11,6 @@ import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.MethodError;
-import dev.agora.core.wire.jmap.call.Results;
 import dev.agora.core.wire.jmap.call.SetCall;
 import dev.agora.core.wire.jmap.call.SetMethod;
 import java.time.Instant;
@@ -44,12 +42,8 @@ record EmailImport(BlobAccess blobs, WallClock clock) {
             throw new MethodError("invalidEmail", "the blob is no message: it has no header");
         }
         MailObjects.Placing placing = Placement.of(email, call, received(header).orElseGet(clock::instant));
-        MailObjects mail = call.context().mail();
         // Storing the bytes again pins their files. Else they could be collected before the message names them.
-        try (Spool message = mail.spool()) {
-            message.write(bytes);
-            return EmailSet.created(Results.require(mail.create(call.account(), message, placing)));
-        }
+        return EmailSet.store(call, bytes, placing);
     }
 
     /** When the last server got it. */

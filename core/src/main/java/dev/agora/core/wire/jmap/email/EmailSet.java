@@ -3,7 +3,9 @@ package dev.agora.core.wire.jmap.email;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.objects.EmailObject;
+import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.Outcome;
+import dev.agora.core.mime.Slice;
 import dev.agora.core.model.EmailChange;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
@@ -127,12 +129,20 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
             if (message.octets() > mostOctets) {
                 throw new MethodError("tooLarge", "a message has at most " + mostOctets + " octets");
             }
-            return created(Results.require(call.context().mail().create(call.account(), message, placing)));
+            return store(call, message, placing);
         }
     }
 
-    /** What clients hear of a new message. */
-    static ObjectNode created(EmailObject email) {
+    /** Stores bytes as a new message, and returns what clients hear of it. */
+    static ObjectNode store(SetCall call, Slice bytes, MailObjects.Placing placing) {
+        try (Spool message = call.context().mail().spool()) {
+            message.write(bytes);
+            return store(call, message, placing);
+        }
+    }
+
+    private static ObjectNode store(SetCall call, Spool message, MailObjects.Placing placing) {
+        EmailObject email = Results.require(call.context().mail().create(call.account(), message, placing));
         return Json.object()
                 .put("id", Ids.of(email.id()))
                 .put("blobId", BlobName.of(email))
