@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 
 /**
  * A Maildir: the inbox in {@code cur} and {@code new}, or in a folder {@code INBOX}. Further folders are {@code .NAME}, whose levels dots part (Maildir++), or
@@ -175,14 +174,10 @@ final class MaildirSource implements MailSource {
         }
     }
 
-    /** Reads a compressed file to its checksum first: a message that was begun cannot be taken back. */
+    /** Reads a file to its end first, for a message that was begun cannot be taken back. That finds bad sectors, and a wrong checksum of gzip. */
     private static InputStream openWhole(Path file) throws IOException {
-        InputStream opened = MailFile.open(file);
-        if (!(opened instanceof GZIPInputStream)) {
-            return opened;
-        }
-        try (opened) {
-            opened.transferTo(OutputStream.nullOutputStream());
+        try (InputStream whole = MailFile.open(file)) {
+            whole.transferTo(OutputStream.nullOutputStream());
         }
         return MailFile.open(file);
     }
