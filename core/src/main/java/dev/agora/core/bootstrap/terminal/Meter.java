@@ -59,7 +59,7 @@ public final class Meter {
 
     /** So many units are done. */
     public synchronized void reached(long done) {
-        reached = done;
+        reached = Math.min(done, units); // Mail may come in while a command runs.
         show();
     }
 
