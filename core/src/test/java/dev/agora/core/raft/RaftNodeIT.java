@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -152,6 +153,23 @@ class RaftNodeIT {
                     .isEqualTo(new CommitOutcome.NotLeader<byte[]>(Optional.of(new NodeId(1))));
             cluster.commit("two");
             assertThat(entriesReadOn(follower).stream().distinct()).containsExactly("one", "two");
+        }
+    }
+
+    /** That ends the rest of the watches on the log's progress and on the disk. */
+    @Test
+    void tellsLeaderAndFollowerOfEachEntry() throws IOException {
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            cluster.start(1, "n1", List.of());
+            cluster.commit("one");
+            cluster.start(2, "n2", seeds(1));
+            awaitVoters(cluster, 1, 2);
+            Set<NodeId> told = ConcurrentHashMap.newKeySet();
+            cluster.running().forEach((id, one) -> one.node().onEntry(() -> told.add(id)));
+
+            cluster.commit("two");
+
+            assertThat(told).containsExactlyInAnyOrder(new NodeId(1), new NodeId(2));
         }
     }
 

@@ -53,6 +53,9 @@ class MetricsServiceTest {
                     HttpResponse.BodyHandlers.ofString());
 
             assertThat(answer.statusCode()).isEqualTo(status);
+            if (status == 405) {
+                assertThat(answer.headers().firstValue("Allow")).hasValue("GET, HEAD");
+            }
             if (status == 200 && method.equals("GET")) {
                 assertThat(answer.headers().firstValue("Content-Type"))
                         .hasValueSatisfying(type -> assertThat(type).startsWith("text/plain; version=0.0.4"));
