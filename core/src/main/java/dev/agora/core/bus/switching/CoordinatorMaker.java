@@ -78,6 +78,20 @@ public final class CoordinatorMaker {
         return own.override().map(this::overrideFields).orElseGet(() -> shared(own.type(), own.fields()));
     }
 
+    /** The fields that this node brings into a cluster without a value. Those that are only the override's stay here. */
+    Map<String, String> firstFields() {
+        if (own.type().equals(CoordinatorLoader.DEFAULT) || own.type().equals(CoordinatorLoader.DISABLED)) {
+            return Map.of(); // These types take no fields.
+        }
+        Set<String> ofType = loader.keys(own.type(), _ -> true);
+        Map<String, String> fields = shared(own.type(), own.fields());
+        own.override()
+                .filter(_ -> loader.find(own.type()).isPresent()) // Without its jar, nobody knows the type's fields.
+                .map(override -> loader.keys(override, field -> !ofType.contains(field.key())))
+                .ifPresent(fields.keySet()::removeAll);
+        return fields;
+    }
+
     /** The own fields that the type knows; all of them when no other type was set that they could be meant for. */
     private Map<String, String> overrideFields(String type) {
         boolean isOfOther = own.typeWasSet() && !own.type().equals(type);

@@ -2,7 +2,6 @@ package dev.agora.core.bus.switching;
 
 import dev.agora.core.bus.BusListener;
 import dev.agora.core.bus.ClusterBus;
-import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.bus.EventPlace;
 import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.event.ClusterEvent;
@@ -22,7 +21,6 @@ import dev.agora.core.store.row.StoredCoordinator.Phase;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -273,11 +271,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     }
 
     private CoordinatorStep first() {
-        CoordinatorConfig own = maker.own();
-        boolean takesNone = Set.of(CoordinatorLoader.DEFAULT, CoordinatorLoader.DISABLED)
-                .contains(own.type()); // Then they are the override's, and not the cluster's.
-        Map<String, String> given = takesNone ? Map.of() : own.fields();
-        return new CoordinatorStep.First(fields.seal(own.type(), maker.shared(own.type(), given)));
+        return new CoordinatorStep.First(fields.seal(maker.own().type(), maker.firstFields()));
     }
 
     private void propose(CoordinatorStep step) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a node brings into a cluster that has no value yet. */
 class FirstValueTest {
-    private final TestCluster cluster = new TestCluster();
+    private final TestCluster cluster = new TestCluster(ListeningProvider.of("Tuned", new Ports()));
 
     @AfterEach
     void closeAll() {
@@ -30,6 +30,17 @@ class FirstValueTest {
 
         assertThat(cluster.row().orElseThrow().value().type()).isEqualTo("Default");
         assertThat(node.follower.presentFields()).contains(Map.of());
+    }
+
+    @Test
+    void storesOnlyTheFieldsOfItsTypeBesideAnOverride() {
+        Map<String, String> ofBoth = Map.of("authSecret", "s3cret", "tuning", "fast");
+        SwitchNode node = cluster.start(1, 1, new CoordinatorConfig("First", true, Optional.of("Tuned"), ofBoth));
+
+        TestCluster.eventually().until(() -> cluster.row().isPresent());
+
+        assertThat(node.follower.presentType()).isEqualTo("First");
+        assertThat(node.follower.presentFields()).contains(Map.of("authSecret", "s3cret"));
     }
 
     /** Seen in reading: {@code agora coordinator test} tried the node's type with no fields at all. */
