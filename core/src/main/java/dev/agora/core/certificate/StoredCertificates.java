@@ -61,14 +61,14 @@ public final class StoredCertificates {
         write(new Command.SwapSettings(OBJECT, ifInState, placing(chain)));
     }
 
-    /** Stores the certificates of a backup, except those that have expired or for whose names the cluster has a better one. @throws IOException as {@link #put} */
+    /** Stores the certificates of a backup, except those that have expired or for whose names the cluster or the backup has a better one. @throws IOException as {@link #put} */
     public void restore(List<KeyedChain> saved) throws IOException {
         Instant now = clock.instant();
         List<KeyedChain> others = all().stream()
                 .flatMap(row -> row.chain().stream())
                 .filter(chain -> !saved.contains(chain))
                 .toList();
-        for (KeyedChain chain : saved) {
+        for (KeyedChain chain : CertificateRank.best(saved)) {
             if (now.isBefore(chain.ends()) && CertificateRank.isNews(chain, others, now)) {
                 put(chain);
             }

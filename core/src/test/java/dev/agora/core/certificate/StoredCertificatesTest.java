@@ -108,6 +108,18 @@ class StoredCertificatesTest {
                         failed -> assertThat(AdminException.of(failed).type()).isEqualTo("serverPartialFail"));
     }
 
+    /** Two nodes that store their files at the same moment leave two rows for one name, and a backup has both. */
+    @Test
+    void restoresTheBetterOfTwoCertificatesForOneName() throws IOException {
+        List<KeyedChain> twins = List.of(chain("a.example"), chain("a.example"));
+        KeyedChain better = CertificateRank.best(twins).getFirst();
+        KeyedChain worse = twins.get(1 - twins.indexOf(better));
+
+        stored.restore(List.of(better, worse));
+
+        assertThat(stored.all()).extracting(StoredCertificate::chain).containsExactly(Optional.of(better));
+    }
+
     private static KeyedChain chain(String... names) {
         TlsMaterial made = SelfSigned.certificate(List.of(names), WallClock.system(), RandomSource.secure());
         return KeyedChain.of(made.chainPem(), made.privateKeyPem());
