@@ -22,9 +22,9 @@ final class HashingGate {
     private static final int AT_A_TIME = 2;
     private static final int MAX_WAITING = 64;
     private static final int MAX_WAITING_OF_FAILED = 8;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration KEPT_THREADS = Duration.ofSeconds(5);
 
+    private final Duration patience;
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Object, Integer> waiting = new ConcurrentHashMap<>();
 
@@ -37,7 +37,9 @@ final class HashingGate {
             new PriorityBlockingQueue<>(),
             Thread.ofPlatform().daemon().name("password-", 1).factory());
 
-    HashingGate() {
+    /** @param patience how long a client waits for its turn */
+    HashingGate(Duration patience) {
+        this.patience = patience;
         threads.allowCoreThreadTimeOut(true);
     }
 
@@ -84,8 +86,9 @@ final class HashingGate {
     private <T> Optional<T> await(Turn<T> turn) {
         threads.execute(turn);
         try {
-            return Optional.of(turn.get(PATIENCE));
+            return Optional.of(turn.get(patience));
         } catch (TimeoutException late) {
+            threads.remove(turn); // Behind clients of a higher priority it would stay for as long as they keep coming.
             return Optional.empty();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

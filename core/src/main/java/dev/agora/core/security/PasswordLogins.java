@@ -40,7 +40,7 @@ public final class PasswordLogins implements Authenticator {
     private final RandomSource random;
     private final Policy policy;
     private final BooleanSupplier isImportDue;
-    private final HashingGate gate = new HashingGate();
+    private final HashingGate gate = new HashingGate(Duration.ofSeconds(10));
     private final LoginHistory history = new LoginHistory();
     private final byte[] secret;
     private final String decoy;

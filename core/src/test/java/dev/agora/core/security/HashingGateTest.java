@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class HashingGateTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    private final HashingGate gate = new HashingGate();
+    private HashingGate gate = new HashingGate(LIMIT);
     /** One for each computation that may end. */
     private final Semaphore ends = new Semaphore(0);
     /** What was begun. */
@@ -61,6 +61,21 @@ class HashingGateTest {
 
         Awaitility.await().atMost(LIMIT).until(() -> order.contains("new"));
         assertThat(refused).hasSize(92);
+    }
+
+    /** Guessers from many addresses can keep the gate busy for days, and nobody of a lower priority gets a turn meanwhile. */
+    @Test
+    void keepsNoTurnOfAClientThatGaveUp() {
+        gate = new HashingGate(Duration.ofSeconds(2));
+        begin(new Guest(client("192.0.2.1"), Standing.NEW), "guess");
+        begin(new Guest(client("192.0.2.2"), Standing.NEW), "guess");
+        awaitBegun("guess", "guess");
+
+        Optional<String> late = gate.run(new Guest(client("192.0.2.3"), Standing.FAILED), () -> "late");
+
+        assertThat(late).isEmpty();
+        assertThat(gate.waiting()).isEqualTo(2);
+        ends.release(2);
     }
 
     private int begun;
