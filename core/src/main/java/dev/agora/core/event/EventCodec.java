@@ -10,13 +10,27 @@ import dev.agora.core.event.ClusterEvent.CertificateChanged;
 import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.event.ClusterEvent.SettingsChanged;
 import dev.agora.core.event.ClusterEvent.StateChanged;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.Position;
 import dev.agora.core.wireformat.event.AccountRecord;
+import dev.agora.core.wireformat.event.AddressBlockedRecord;
+import dev.agora.core.wireformat.event.AddressCountRecord;
+import dev.agora.core.wireformat.event.AddressUnblockedRecord;
+import dev.agora.core.wireformat.event.AuthenticationFailuresRecord;
 import dev.agora.core.wireformat.event.BatchRecord;
+import dev.agora.core.wireformat.event.CertificateChangedRecord;
 import dev.agora.core.wireformat.event.EnvelopeRecord;
 import dev.agora.core.wireformat.event.NamesRecord;
+import dev.agora.core.wireformat.event.StateChangedRecord;
+import dev.agora.core.wireformat.event.TypePositionRecord;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Wire form of a batch: a version byte, then a {@code BatchRecord} in which each event is an envelope of kind and body. Kinds unknown here are skipped and
@@ -38,6 +52,16 @@ public final class EventCodec {
     private static final int POSITION_BYTES = 14;
 
     private static final byte VERSION = 1;
+
+    /** On the wire a type is its place here, from 1 on; that never changes. */
+    private static final List<ChangeType> TYPES = List.of(
+            ChangeType.MAILBOX,
+            ChangeType.EMAIL,
+            ChangeType.THREAD,
+            ChangeType.EMAIL_DELIVERY,
+            ChangeType.IDENTITY,
+            ChangeType.EMAIL_SUBMISSION,
+            ChangeType.VACATION_RESPONSE);
 
     private EventCodec() {}
 
@@ -91,35 +115,100 @@ public final class EventCodec {
 
     private static EnvelopeRecord envelope(ClusterEvent event) {
         return switch (event) {
-            case StateChanged changed -> envelope(1, EventRecords.stateChanged(changed));
-            case AddressBlocked blocked -> envelope(4, EventRecords.addressBlocked(blocked));
-            case AddressUnblocked unblocked -> envelope(5, EventRecords.addressUnblocked(unblocked));
-            case AuthenticationFailures failures -> envelope(6, EventRecords.authenticationFailures(failures));
-            case CredentialRevoked revoked -> envelope(7, EventRecords.account(revoked.account()));
-            case CertificateChanged changed -> envelope(8, EventRecords.certificateChanged(changed));
-            case SettingsChanged changed -> envelope(9, EventRecords.names(changed.objects()));
+            case StateChanged changed -> envelope(1, toRecord(changed));
+            case AddressBlocked blocked ->
+                envelope(
+                        4,
+                        AddressBlockedRecord.newBuilder()
+                                .setCidr(blocked.cidr())
+                                .setUntilEpochMillis(blocked.until().toEpochMilli())
+                                .setReason(blocked.reason())
+                                .setVersion(blocked.version()));
+            case AddressUnblocked(String cidr, long version) ->
+                envelope(5, AddressUnblockedRecord.newBuilder().setCidr(cidr).setVersion(version));
+            case AuthenticationFailures failures -> envelope(6, toRecord(failures));
+            case CredentialRevoked(AccountId account) ->
+                envelope(7, AccountRecord.newBuilder().setAccount(account.value()));
+            case CertificateChanged(List<String> names, String fingerprint) ->
+                envelope(
+                        8,
+                        CertificateChangedRecord.newBuilder().addAllNames(names).setFingerprint(fingerprint));
+            case SettingsChanged(List<String> objects) ->
+                envelope(9, NamesRecord.newBuilder().addAllNames(objects));
         };
     }
 
-    private static EnvelopeRecord envelope(int kind, MessageLite body) {
+    private static EnvelopeRecord envelope(int kind, MessageLite.Builder body) {
         return EnvelopeRecord.newBuilder()
                 .setKind(kind)
-                .setBody(body.toByteString())
+                .setBody(body.build().toByteString())
                 .build();
+    }
+
+    private static StateChangedRecord.Builder toRecord(StateChanged event) {
+        StateChangedRecord.Builder record =
+                StateChangedRecord.newBuilder().setAccount(event.account().value());
+        for (int number = 1; number <= TYPES.size(); number++) {
+            Position position = event.positions().get(TYPES.get(number - 1));
+            if (position != null) {
+                record.addPositions(
+                        TypePositionRecord.newBuilder().setType(number).setPosition(position.value()));
+            }
+        }
+        return record;
+    }
+
+    private static AuthenticationFailuresRecord.Builder toRecord(AuthenticationFailures event) {
+        AuthenticationFailuresRecord.Builder record = AuthenticationFailuresRecord.newBuilder();
+        event.counts()
+                .forEach((address, count) -> record.addCounts(
+                        AddressCountRecord.newBuilder().setAddress(address).setCount(count)));
+        return record;
     }
 
     /** The event of an envelope; empty when its kind is unknown here. Kinds 2, 3, 10 and 11 are retired. */
     private static Optional<ClusterEvent> event(int kind, ByteString body) throws InvalidProtocolBufferException {
         return Optional.ofNullable(
                 switch (kind) {
-                    case 1 -> EventRecords.stateChanged(body);
-                    case 4 -> EventRecords.addressBlocked(body);
-                    case 5 -> EventRecords.addressUnblocked(body);
-                    case 6 -> EventRecords.authenticationFailures(body);
-                    case 7 -> new CredentialRevoked(EventRecords.account(AccountRecord.parseFrom(body)));
-                    case 8 -> EventRecords.certificateChanged(body);
+                    case 1 -> event(StateChangedRecord.parseFrom(body));
+                    case 4 -> {
+                        AddressBlockedRecord record = AddressBlockedRecord.parseFrom(body);
+                        Instant until = Instant.ofEpochMilli(record.getUntilEpochMillis());
+                        yield new AddressBlocked(record.getCidr(), until, record.getReason(), record.getVersion());
+                    }
+                    case 5 -> {
+                        AddressUnblockedRecord record = AddressUnblockedRecord.parseFrom(body);
+                        yield new AddressUnblocked(record.getCidr(), record.getVersion());
+                    }
+                    case 6 -> event(AuthenticationFailuresRecord.parseFrom(body));
+                    case 7 ->
+                        new CredentialRevoked(
+                                new AccountId(AccountRecord.parseFrom(body).getAccount()));
+                    case 8 -> {
+                        CertificateChangedRecord record = CertificateChangedRecord.parseFrom(body);
+                        yield new CertificateChanged(record.getNamesList(), record.getFingerprint());
+                    }
                     case 9 -> new SettingsChanged(NamesRecord.parseFrom(body).getNamesList());
                     default -> null;
                 });
+    }
+
+    /** Types unknown here are left out. */
+    private static StateChanged event(StateChangedRecord record) {
+        Map<ChangeType, Position> positions = new EnumMap<>(ChangeType.class);
+        for (int index = 0; index < record.getPositionsCount(); index++) {
+            TypePositionRecord entry = record.getPositions(index);
+            int number = entry.getType();
+            if (number >= 1 && number <= TYPES.size()) {
+                positions.put(TYPES.get(number - 1), new Position(entry.getPosition()));
+            }
+        }
+        return new StateChanged(new AccountId(record.getAccount()), positions);
+    }
+
+    private static AuthenticationFailures event(AuthenticationFailuresRecord record) {
+        Map<String, Long> counts = new TreeMap<>();
+        record.getCountsList().forEach(entry -> counts.put(entry.getAddress(), entry.getCount()));
+        return new AuthenticationFailures(counts);
     }
 }

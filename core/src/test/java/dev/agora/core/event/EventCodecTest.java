@@ -8,6 +8,7 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
+import dev.agora.core.wireformat.event.AccountRecord;
 import dev.agora.core.wireformat.event.BatchRecord;
 import dev.agora.core.wireformat.event.EnvelopeRecord;
 import dev.agora.core.wireformat.event.StateChangedRecord;
@@ -60,7 +61,10 @@ class EventCodecTest {
                 .addEvents(EnvelopeRecord.newBuilder().setKind(9999).setBody(ByteString.copyFromUtf8("tomorrow")))
                 .addEvents(EnvelopeRecord.newBuilder()
                         .setKind(7)
-                        .setBody(EventRecords.account(ACCOUNT).toByteString()))
+                        .setBody(AccountRecord.newBuilder()
+                                .setAccount(ACCOUNT.value())
+                                .build()
+                                .toByteString()))
                 .build();
         Optional<EventBatch> batch = EventCodec.decode(versioned(record));
 
