@@ -5,6 +5,7 @@ import dev.agora.core.model.NodeId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +28,7 @@ final class FetchPlan {
     private final SortedMap<NodeId, Long> owing = new TreeMap<>();
 
     private final FetchPace pace;
+    private OptionalLong gapSinceNanos = OptionalLong.empty();
     private long gapFrom;
     private long askedNanos;
     private long sinceNanos;
@@ -54,9 +56,15 @@ final class FetchPlan {
 
     /** No frame is missing any more; an answer under way is still waited for. */
     void mended() {
+        gapSinceNanos = OptionalLong.empty();
         gapFrom = 0;
         trouble = "";
         pace.beginAgain();
+    }
+
+    /** Since when frames have been missing without a break; empty when none are. */
+    OptionalLong gapSinceNanos() {
+        return gapSinceNanos;
     }
 
     /** Gives the repair under way more time. */
@@ -72,6 +80,7 @@ final class FetchPlan {
 
     /** Decides about a gap; {@code candidates} are the live nodes in the order in which they are to be asked. */
     Decision decide(Gap gap, List<NodeId> candidates, long nowNanos) {
+        gapSinceNanos = OptionalLong.of(gapSinceNanos.orElse(nowNanos));
         if (gap.from() != gapFrom) {
             gapFrom = gap.from();
             sinceNanos = nowNanos;

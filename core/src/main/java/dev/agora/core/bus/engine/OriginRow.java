@@ -29,8 +29,6 @@ final class OriginRow {
     private boolean believesAtOnce;
     private OptionalLong heardWhileGone = OptionalLong.empty();
     private OptionalLong doubtSinceNanos = OptionalLong.empty();
-    private OptionalLong gapSinceNanos = OptionalLong.empty();
-
     /** When a fetch last brought a frame before the coordinator did. */
     private OptionalLong lastLossNanos = OptionalLong.empty();
 
@@ -281,7 +279,7 @@ final class OriginRow {
                 starts.followed(),
                 tracker.next() - 1,
                 Math.max(tracker.highest(), claim.last()),
-                gapSinceNanos,
+                plan.gapSinceNanos(),
                 plan.words(),
                 lastFrameNanos,
                 hellos.answeredNanos(),
@@ -316,7 +314,7 @@ final class OriginRow {
         }
     }
 
-    /** Causes a Resync and releases the held frames, because the peer may have committed changes that it never published. */
+    /** Causes a Resync and releases the held frames: the missing ones cannot be had, or the peer may have committed changes that it never published. */
     private void lost(String why, long nowNanos) {
         if (starts.followed() == null) {
             resync(why, nowNanos);
@@ -324,7 +322,6 @@ final class OriginRow {
             run(tracker.giveUp(why), nowNanos);
         }
         plan.mended();
-        gapSinceNanos = OptionalLong.empty();
     }
 
     /** On a slow link a fetch would halve the speed of a coordinator that is still bringing the same frames. */
@@ -381,11 +378,7 @@ final class OriginRow {
         BootId start = starts.followed();
         if (gap.isEmpty() || start == null) {
             plan.mended();
-            gapSinceNanos = OptionalLong.empty();
             return;
-        }
-        if (gapSinceNanos.isEmpty()) {
-            gapSinceNanos = OptionalLong.of(nowNanos);
         }
         switch (plan.decide(gap.get(), parts.candidates().apply(node), nowNanos)) {
             case FetchPlan.Decision.Wait _ -> {}
@@ -393,11 +386,7 @@ final class OriginRow {
                 parts.effects()
                         .add(new ReceiveEffect.Fetch(
                                 ask.node(), node, start, gap.get().from(), ask.to()));
-            case FetchPlan.Decision.GiveUp giveUp -> {
-                run(tracker.giveUp(giveUp.reason()), nowNanos);
-                plan.mended();
-                gapSinceNanos = OptionalLong.empty();
-            }
+            case FetchPlan.Decision.GiveUp giveUp -> lost(giveUp.reason(), nowNanos);
         }
     }
 }
