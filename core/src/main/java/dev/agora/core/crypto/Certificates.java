@@ -29,21 +29,16 @@ final class Certificates {
 
     /** A certificate that may sign others, by its own key. */
     static String authorityPem(Frame frame, EcKey key) {
-        try {
-            X509v3CertificateBuilder builder = builder(frame, key);
+        return pem(frame, key, key, builder -> {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             builder.addExtension(Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(key.identifier()));
-            return pem(builder, key);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("building a certificate in memory failed", impossible);
-        }
+        });
     }
 
     /** A certificate for TLS as server and client, signed by {@code signer}. */
     static String leafPem(Frame frame, EcKey key, EcKey signer, GeneralNames names) {
-        try {
-            X509v3CertificateBuilder builder = builder(frame, key);
+        return pem(frame, key, signer, builder -> {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
             builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
@@ -53,36 +48,37 @@ final class Certificates {
             builder.addExtension(Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(key.identifier()));
             builder.addExtension(
                     Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(signer.identifier()));
-            return pem(builder, signer);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("building a certificate in memory failed", impossible);
-        }
+        });
     }
 
     /** A certificate with nothing but a name and the digest of an ACME key authorization, signed by its own key (RFC 8737 §3). */
     static String challengePem(Frame frame, EcKey key, GeneralNames name, byte[] digest) {
-        try {
-            X509v3CertificateBuilder builder = builder(frame, key);
+        return pem(frame, key, key, builder -> {
             builder.addExtension(Extension.subjectAlternativeName, false, name);
             builder.addExtension(ACME_IDENTIFIER, true, new DEROctetString(digest));
-            return pem(builder, key);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("building a certificate in memory failed", impossible);
-        }
+        });
     }
 
-    private static X509v3CertificateBuilder builder(Frame frame, EcKey key) {
-        return new X509v3CertificateBuilder(
+    private static String pem(Frame frame, EcKey key, EcKey signer, Extensions extensions) {
+        X509v3CertificateBuilder builder = new X509v3CertificateBuilder(
                 frame.issuer(),
                 frame.serial(),
                 Date.from(frame.notBefore()),
                 Date.from(frame.notAfter()),
                 frame.subject(),
                 key.publicKey());
+        try {
+            extensions.addTo(builder);
+            return Pem.encode(
+                    "CERTIFICATE",
+                    builder.build(new DeterministicSigner(signer)).getEncoded());
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("building a certificate in memory failed", impossible);
+        }
     }
 
-    private static String pem(X509v3CertificateBuilder builder, EcKey signer) throws IOException {
-        return Pem.encode(
-                "CERTIFICATE", builder.build(new DeterministicSigner(signer)).getEncoded());
+    /** Adds the extensions of one kind of certificate. */
+    private interface Extensions {
+        void addTo(X509v3CertificateBuilder builder) throws IOException;
     }
 }
