@@ -25,7 +25,6 @@ import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AddressBlocking;
 import dev.agora.core.security.AddressPolicy;
@@ -67,38 +66,53 @@ public final class NodeSecurity implements ChangeListener {
     private final AccessTokens tokens;
     private final AddressAdmin addresses;
     private final ClientCertificates certificates;
+    private final CertificateRenewal renewal;
     private final CertificateAdmin certificateAdmin;
     private final ClientCertificates jmapCertificates;
     private final ChallengeAnswers answers;
 
-    private NodeSecurity(
-            AddressBlocking blocking,
-            Revocations revocations,
-            AddressAdmin addresses,
-            CertificateAdmin certificateAdmin,
-            ClientCertificates jmapCertificates,
-            ChallengeAnswers answers,
-            Ways ways) {
-        this.blocking = blocking;
-        this.revocations = revocations;
-        this.authenticator = new GuardedAuthenticator(ways.passwords, ways.scram, blocking, logins);
-        this.addresses = addresses;
-        this.certificates = certificateAdmin.certificates();
-        this.certificateAdmin = certificateAdmin;
-        this.jmapCertificates = jmapCertificates;
-        this.answers = answers;
-        this.tokens = ways.tokens;
-    }
+    private NodeSecurity(AgoraConfig config, Closing closing, Parts parts, ChangeRelay relay, Sources sources)
+            throws IOException {
+        PeerWords peers = new PeerWords(parts.rpc, parts.membership);
+        MemberAddresses members = new MemberAddresses(parts.membership);
+        AddressPolicy policy =
+                AddressPolicy.of(config.security(), config.proxy(), config.lmtp().trustedIps());
+        this.blocking = closing.add(
+                "address blocks",
+                new AddressBlocking(
+                        policy, parts.store, parts.writer, relay::publish, members, peers, sources.clock()));
+        this.addresses = new AddressAdmin(blocking, members);
 
-    /** The ways to log in. */
-    private record Ways(PasswordLogins passwords, AccessTokens tokens, Optional<ScramLogins> scram) {
-        static Ways of(AgoraConfig config, Parts parts, WallClock clock) {
-            ScramLogins scram = new StoredScram(parts.logins, () -> parts.keys.oldest(parts.store));
-            return new Ways(
-                    parts.logins,
-                    new AccessTokens(parts.keys.tokens(), parts.logins, clock),
-                    Optional.of(scram).filter(_ -> config.security().scram()));
-        }
+        Optional<ScramLogins> scram = config.security().scram()
+                ? Optional.of(new StoredScram(parts.logins, () -> parts.keys.oldest(parts.store)))
+                : Optional.empty();
+        this.authenticator = new GuardedAuthenticator(parts.logins, scram, blocking, logins);
+        this.tokens = new AccessTokens(parts.keys.tokens(), parts.logins, sources.clock());
+        this.revocations = closing.add("revocations", new Revocations(parts.logins, parts.sessions, sources.ticker()));
+        // The bus does not bring a node its own events, and its log may be stuck or absent.
+        relay.onPublished(revocations::told);
+
+        this.answers = closing.add("answers to ACME", new ChallengeAnswers(parts.store, parts.writer::catchUp));
+        StoredCertificates stored = new StoredCertificates(parts.store, parts.writer, parts.secrets, sources.clock());
+        ClientCertificates.Parts shown = new ClientCertificates.Parts(
+                stored, sources.clock(), sources.random(), relay::publish, answers::certificate);
+        TlsFiles files = ClientTls.files(config, sources.clock(), sources.random());
+        this.certificates = closing.add("certificates", ClientCertificates.start(shown, files, fileUse(config)));
+        ClientTls.warnOfSelfSigned(config, certificates.shown().getFirst().source());
+        this.jmapCertificates = jmapCertificates(config, closing, shown, certificates);
+        AcmeRenewal.Parts orders = new AcmeRenewal.Parts(
+                stored, new AcmeMemory(parts.store, parts.secrets), certificates::announce, sources);
+        this.renewal = closing.add(
+                "orders",
+                new CertificateRenewal(config.acme(), orders, certificates::chains, parts.writer, relay::publish));
+        this.certificateAdmin = new CertificateAdmin(
+                certificates,
+                jmapCertificates,
+                stored,
+                renewal,
+                shownByNodes(certificates, jmapCertificates, parts, sources),
+                sources.clock(),
+                config.cluster().key().isPresent());
     }
 
     /** How passwords are kept and accepted. */
@@ -110,59 +124,12 @@ public final class NodeSecurity implements ChangeListener {
     /** Connects it to the log and the bus; to be called before the bus has a coordinator. @throws IOException when no certificate can be had */
     public static NodeSecurity start(
             AgoraConfig config, Closing closing, Parts parts, ChangeRelay relay, Sources sources) throws IOException {
-        PeerWords peers = new PeerWords(parts.rpc, parts.membership);
-        MemberAddresses members = new MemberAddresses(parts.membership);
-        AddressBlocking blocking = closing.add(
-                "address blocks",
-                new AddressBlocking(
-                        AddressPolicy.of(
-                                config.security(), config.proxy(), config.lmtp().trustedIps()),
-                        parts.store,
-                        parts.writer,
-                        relay::publish,
-                        members,
-                        peers,
-                        sources.clock()));
-        Revocations revocations =
-                closing.add("revocations", new Revocations(parts.logins, parts.sessions, sources.ticker()));
-        // The bus does not bring a node its own events, and its log may be stuck or absent.
-        relay.onPublished(revocations::told);
-        ChallengeAnswers answers =
-                closing.add("answers to ACME", new ChallengeAnswers(parts.store, parts.writer::catchUp));
-        StoredCertificates stored = new StoredCertificates(parts.store, parts.writer, parts.secrets, sources.clock());
-        ClientCertificates.Parts shown = new ClientCertificates.Parts(
-                stored, sources.clock(), sources.random(), relay::publish, answers::certificate);
-        ClientCertificates certificates = closing.add(
-                "certificates",
-                ClientCertificates.start(
-                        shown, ClientTls.files(config, sources.clock(), sources.random()), fileUse(config)));
-        ClientTls.warnOfSelfSigned(config, certificates.shown().getFirst().source());
-        AcmeRenewal.Parts orders = new AcmeRenewal.Parts(
-                stored, new AcmeMemory(parts.store, parts.secrets), certificates::announce, sources);
-        ClientCertificates jmap = jmapCertificates(config, closing, shown, certificates);
-        CertificateAdmin certificateAdmin = new CertificateAdmin(
-                certificates,
-                jmap,
-                stored,
-                closing.add(
-                        "orders",
-                        new CertificateRenewal(
-                                config.acme(), orders, certificates::chains, parts.writer, relay::publish)),
-                shownByNodes(certificates, jmap, parts, sources),
-                sources.clock(),
-                config.cluster().key().isPresent());
-        NodeSecurity security = new NodeSecurity(
-                blocking,
-                revocations,
-                new AddressAdmin(blocking, members),
-                certificateAdmin,
-                jmap,
-                answers,
-                Ways.of(config, parts, sources.clock()));
+        NodeSecurity security = new NodeSecurity(config, closing, parts, relay, sources);
         relay.alsoTell(security);
-        blocking.load();
-        certificates.logged();
-        List.of(blocking, revocations, certificates, certificateAdmin.renewal()).forEach(parts.bus::listen);
+        security.blocking.load();
+        security.certificates.logged();
+        List.of(security.blocking, security.revocations, security.certificates, security.renewal)
+                .forEach(parts.bus::listen);
         return security;
     }
 
@@ -263,7 +230,7 @@ public final class NodeSecurity implements ChangeListener {
 
     /** Takes turns in ordering the cluster's certificate, where the settings name one. */
     public void join(Roles roles) {
-        certificateAdmin.renewal().join(roles);
+        renewal.join(roles);
     }
 
     /** What an operator should mend about certificates. Does no I/O. */
@@ -271,7 +238,7 @@ public final class NodeSecurity implements ChangeListener {
         return Stream.of(
                         certificates.warnings().stream(),
                         jmapCertificates.warnings().stream(),
-                        certificateAdmin.renewal().problem().stream())
+                        renewal.problem().stream())
                 .flatMap(warnings -> warnings)
                 .distinct()
                 .toList();
@@ -289,7 +256,7 @@ public final class NodeSecurity implements ChangeListener {
     public Optional<Instant> certificateEnds() {
         return certificates.shown().stream()
                 .findFirst()
-                .filter(_ -> !certificateAdmin.renewal().ordersByItself())
+                .filter(_ -> !renewal.ordersByItself())
                 .map(shown -> shown.chain().ends());
     }
 
@@ -330,7 +297,7 @@ public final class NodeSecurity implements ChangeListener {
     @Override
     public void setting(String key) {
         certificates.logged(key);
-        certificateAdmin.renewal().changed(key);
+        renewal.changed(key);
     }
 
     @Override
