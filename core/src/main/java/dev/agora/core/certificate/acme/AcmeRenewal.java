@@ -85,8 +85,7 @@ public final class AcmeRenewal implements Task.Work {
         Optional<KeyedChain> present = renewal.present(stored, run.state);
         run.askWhenToRenew(present);
         long wish = parts.memory.lastWish();
-        return switch (renewal.decide(
-                present, run.state, wish, parts.sources.clock().instant())) {
+        return switch (renewal.decide(present, run.state, wish, now())) {
             case Decision.Rest(String words) -> words;
             case Decision.Order(String reason) -> {
                 KeyedChain first = run.order(present, wish);
@@ -95,6 +94,10 @@ public final class AcmeRenewal implements Task.Work {
                         + chain.ends() + ": " + reason;
             }
         };
+    }
+
+    private Instant now() {
+        return parts.sources.clock().instant();
     }
 
     /** One run, which owns the cluster's memory of orders until another node claims the task. */
@@ -116,10 +119,8 @@ public final class AcmeRenewal implements Task.Work {
         }
 
         void askWhenToRenew(Optional<KeyedChain> present) throws IOException {
-            Instant now = parts.sources.clock().instant();
-            Optional<Issued> last = present.flatMap(state::issued)
-                    .filter(issued ->
-                            issued.directory().equals(settings.directory().toString()))
+            Instant now = now();
+            Optional<Issued> last = present.flatMap(this::issuedByThisServer)
                     .filter(issued -> !now.isBefore(issued.suggestion().ask())
                             || issued.suggestion().ask().isAfter(now.plus(ASK_MOST.multipliedBy(2))));
             if (last.isEmpty()) {
@@ -145,6 +146,10 @@ public final class AcmeRenewal implements Task.Work {
             }
         }
 
+        private Optional<Issued> issuedByThisServer(KeyedChain chain) {
+            return state.issued(chain).filter(last -> last.directory().equals(renewal.directory()));
+        }
+
         private AcmeKey account() throws IOException {
             if (state.account().isEmpty()) {
                 note(state.withAccount(AcmeKey.create()));
@@ -156,11 +161,11 @@ public final class AcmeRenewal implements Task.Work {
             log.info(
                     "a certificate for {} is ordered from {}",
                     String.join(", ", settings.names()),
-                    Secrets.withoutQuery(settings.directory().toString()));
+                    Secrets.withoutQuery(renewal.directory()));
             // Only an operator gives a name up: at a plain renewal, this node's settings may be the wrong ones.
             boolean isWished = wish != state.wish();
             isSecondTry = false;
-            state = state.beforeOrder(wish, parts.sources.clock().instant());
+            state = state.beforeOrder(wish, now());
             // An open order may be older than the wish, and its key may be what is to be replaced.
             long granted = state.order().isPresent() ? state.wish() : wish;
             try (AcmeServer server = new AcmeServer(settings)) {
@@ -169,17 +174,14 @@ public final class AcmeRenewal implements Task.Work {
                         chain, former -> isWished && state.issued(former).isPresent())) {
                     var _ = tenure.write(command);
                 }
-                Issued issued = new Issued(
-                        settings.directory().toString(),
-                        chain.fingerprint(),
-                        Suggestion.first(chain, parts.sources.clock().instant()));
+                Issued issued = new Issued(renewal.directory(), chain.fingerprint(), Suggestion.first(chain, now()));
                 note(state.succeeded(issued, granted));
                 parts.renewed.accept(chain);
                 return chain;
             } catch (AcmeFailure failed) {
                 Setback setback = Setback.after(
                         state.setback(),
-                        parts.sources.clock().instant(),
+                        now(),
                         String.valueOf(failed.getMessage()),
                         failed.notBefore(),
                         parts.sources.random().fraction());
@@ -229,7 +231,7 @@ public final class AcmeRenewal implements Task.Work {
                 throws AcmeException, IOException {
             Optional<OpenOrder> begun = state.order()
                     .filter(order ->
-                            order.directory().equals(settings.directory().toString())
+                            order.directory().equals(renewal.directory())
                                     && order.names().equals(settings.names()));
             if (begun.isPresent()) {
                 Order order = login.bindOrder(URI.create(begun.get().url()).toURL());
@@ -247,19 +249,15 @@ public final class AcmeRenewal implements Task.Work {
                 }
             }
             Order order = create(login, server, present);
-            note(state.withOrder(new OpenOrder(
-                    settings.directory().toString(),
-                    order.getLocation().toString(),
-                    settings.names(),
-                    AcmeKey.create())));
+            note(state.withOrder(
+                    new OpenOrder(renewal.directory(), order.getLocation().toString(), settings.names(), AcmeKey.create())));
             return order;
         }
 
         /** Says which certificate the new one replaces, for servers that then count it as a renewal (RFC 9773 §5). */
         private Order create(Login login, AcmeServer server, Optional<KeyedChain> present) throws AcmeException {
-            Optional<KeyedChain> replaced = present.filter(chain -> state.issued(chain)
-                    .filter(last -> last.directory().equals(settings.directory().toString()))
-                    .isPresent());
+            Optional<KeyedChain> replaced =
+                    present.filter(chain -> issuedByThisServer(chain).isPresent());
             if (replaced.isPresent() && server.suggestsRenewals()) {
                 try {
                     return builder(login).replaces(replaced.get().own()).create();
