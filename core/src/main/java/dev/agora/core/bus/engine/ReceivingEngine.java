@@ -36,7 +36,9 @@ public final class ReceivingEngine {
     private final Resyncs resyncs;
     private final ReceivingParts parts;
     private final Map<NodeId, OriginRow> rows = new TreeMap<>();
+    /** When the last tick came, or the last standstill ended. */
     private long lastTickNanos;
+
     private long restNanos;
 
     /** An engine that knows nobody yet. */
@@ -51,7 +53,7 @@ public final class ReceivingEngine {
 
     /** Advances by one event; returns what the driver shall do, in this order. */
     public List<ReceiveEffect> step(ReceiveEvent event, long nowNanos) {
-        restNanos = Math.min(restNanos, nowNanos - lastTickNanos); // Each step ends a rest.
+        wake(nowNanos);
         switch (event) {
             case ReceiveEvent.Came came -> came(came.frame(), nowNanos);
             case ReceiveEvent.Told told -> rowsOf(told.node()).forEach(row -> row.called(told, nowNanos));
@@ -142,13 +144,18 @@ public final class ReceivingEngine {
         }
     }
 
-    private void tick(long position, long nowNanos) {
-        long pauseNanos = lastTickNanos == 0 ? 0 : nowNanos - lastTickNanos;
-        lastTickNanos = nowNanos;
-        if (pauseNanos - restNanos > heartbeatNanos / 2) {
-            // This node stood still: its repairs get the time that it did not run.
+    /** Ends a rest. After a standstill of this node its repairs get the time that it did not run, whichever event comes first. */
+    private void wake(long nowNanos) {
+        long pauseNanos = nowNanos - lastTickNanos;
+        if (lastTickNanos != 0 && pauseNanos - restNanos > heartbeatNanos / 2) {
             rows.values().forEach(row -> row.postpone(pauseNanos, nowNanos));
+            lastTickNanos = nowNanos;
         }
+        restNanos = Math.min(restNanos, nowNanos - lastTickNanos);
+    }
+
+    private void tick(long position, long nowNanos) {
+        lastTickNanos = nowNanos;
         rows.values().forEach(row -> row.tick(position, rows.size(), nowNanos));
         resyncs.tick(nowNanos);
         effects.count(BusCounter.UNPROVEN, unproven.expire(nowNanos - UNPROVEN_HEARTBEATS * heartbeatNanos));
