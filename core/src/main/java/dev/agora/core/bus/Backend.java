@@ -1,5 +1,6 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.bus.engine.SendWindow;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.MessageHandler;
@@ -8,8 +9,12 @@ import dev.agora.spi.Subscription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A started coordinator, its {@code @type}, and the bus's subscription to it. Immutable. */
-record Backend(String type, Coordinator coordinator, Subscription subscription) {
+/**
+ * A started coordinator, its {@code @type}, and the bus's subscription to it.
+ *
+ * @param window the frames that it has not acknowledged yet; confined to the bus lane
+ */
+record Backend(String type, Coordinator coordinator, Subscription subscription, SendWindow window) {
     private static final Logger log = LoggerFactory.getLogger(Backend.class);
 
     /** Starts a coordinator and subscribes; closes it when that fails. @throws dev.agora.spi.CoordinatorException when it cannot start */
@@ -17,7 +22,7 @@ record Backend(String type, Coordinator coordinator, Subscription subscription) 
         try {
             coordinator.start();
             sayLimit(type, coordinator.capabilities().maxPayloadBytes());
-            return new Backend(type, coordinator, coordinator.subscribe(handler));
+            return new Backend(type, coordinator, coordinator.subscribe(handler), new SendWindow());
         } catch (RuntimeException failure) {
             coordinator.close();
             throw failure;

@@ -1,20 +1,20 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.bus.engine.SendWindow;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.MessageHandler;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Holds the open coordinators: the one in use and, during a live switch, the next or the previous one. The bus receives
- * from all of them, and publishes to the one in use and to the previous one. Safe for all threads without locks;
- * opening and closing block their caller.
+ * from all of them, and publishes to the one in use and to the previous one. One thread at a time may open, switch and
+ * close, which blocks it; all threads may read.
  */
 public final class Backends {
     private static final Logger log = LoggerFactory.getLogger(Backends.class);
@@ -22,19 +22,21 @@ public final class Backends {
 
     private final MessageHandler handler;
     private final Runnable onReplaced;
-    private final AtomicReference<Open> open;
+    private final Backend none = new Backend(
+            "None", new AbsentCoordinator("no coordinator is in use yet", Instant.EPOCH), () -> {}, new SendWindow());
+
+    /** Published to all threads. */
+    private volatile Open open = new Open(none, null, null);
 
     /** @param onReplaced told when another coordinator is in use */
     Backends(MessageHandler handler, Runnable onReplaced) {
         this.handler = handler;
         this.onReplaced = onReplaced;
-        Coordinator absent = new AbsentCoordinator("no coordinator is in use yet", Instant.EPOCH);
-        this.open = new AtomicReference<>(new Open(new Backend("None", absent, () -> {}), false, null, null));
     }
 
     /** The one in use. */
     Backend primary() {
-        return open.get().primary();
+        return open.primary;
     }
 
     /** Health of the one in use. */
@@ -49,22 +51,21 @@ public final class Backends {
 
     /** Whether one was put in use since the start. */
     boolean isInUse() {
-        return open.get().inUse();
+        return !primary().equals(none);
     }
 
     /** Where frames go now: the one in use, and the old one while a switch ends. */
-    List<Coordinator> targets() {
-        Open now = open.get();
-        Numbered old = now.old();
-        Coordinator primary = now.primary().coordinator();
-        return old == null ? List.of(primary) : List.of(primary, old.backend().coordinator());
+    List<Backend> targets() {
+        Open now = open;
+        return now.old == null ? List.of(now.primary) : List.of(now.primary, now.old.backend);
     }
 
     /** Puts one in use; the one before is closed. */
     void use(String type, Coordinator coordinator) {
         Backend fresh = Backend.open(type, coordinator, handler);
-        Open before = open.getAndUpdate(now -> new Open(fresh, true, now.beside(), now.old()));
-        before.primary().close();
+        Open before = open;
+        open = new Open(fresh, before.beside, before.old);
+        before.primary.close();
         onReplaced.run();
     }
 
@@ -76,21 +77,16 @@ public final class Backends {
      */
     public void openBeside(long epoch, String type, Coordinator coordinator) {
         Numbered fresh = new Numbered(epoch, Backend.open(type, coordinator, handler));
-        Open before = open.getAndUpdate(now -> new Open(now.primary(), now.inUse(), fresh, now.old()));
-        log.info(
-                "bus: coordinator {} is open beside {}, switch {}",
-                type,
-                before.primary().type(),
-                epoch);
-        close(before.beside());
+        Open before = open;
+        open = new Open(before.primary, fresh, before.old);
+        log.info("bus: coordinator {} is open beside {}, switch {}", type, before.primary.type(), epoch);
+        close(before.beside);
     }
 
     /** Health of the one beside; down when there is none. */
     public CoordinatorHealth besideHealth() {
-        Numbered beside = open.get().beside();
-        return beside == null
-                ? new CoordinatorHealth.Down(NONE_BESIDE, Instant.EPOCH)
-                : beside.backend().health();
+        Numbered beside = open.beside;
+        return beside == null ? new CoordinatorHealth.Down(NONE_BESIDE, Instant.EPOCH) : beside.backend.health();
     }
 
     /**
@@ -99,63 +95,56 @@ public final class Backends {
      * @throws CoordinatorException of kind BUG when none is open beside for that switch
      */
     public void switchTo(long epoch) {
-        Open before = open.getAndUpdate(now -> now.isBeside(epoch) ? now.switched() : now);
-        if (before.isBeside(epoch)) {
-            log.info(
-                    "bus: switch {} from coordinator {} to {}",
-                    epoch,
-                    before.primary().type(),
-                    primary().type());
-            close(before.old());
+        Open before = open;
+        Numbered beside = before.beside;
+        if (beside != null && beside.epoch == epoch) {
+            open = new Open(beside.backend, null, new Numbered(epoch, before.primary));
+            log.info("bus: switch {} from coordinator {} to {}", epoch, before.primary.type(), beside.backend.type());
+            close(before.old);
             onReplaced.run();
-        } else if (!before.isOld(epoch)) {
+        } else if (before.old == null || before.old.epoch != epoch) {
+            String found =
+                    beside == null ? NONE_BESIDE : "beside is " + beside.backend.type() + " of switch " + beside.epoch;
             throw new CoordinatorException(
                     CoordinatorException.Kind.BUG,
                     "NOT_BESIDE",
-                    "switch " + epoch + " needs its coordinator open beside; " + before.words() + "; open it first");
+                    "switch " + epoch + " needs its coordinator open beside; " + found + "; open it first");
         }
     }
 
     /** Last step, when all nodes have switched: closes the one that the switch replaced. Repeating it does nothing. */
     public void closeOld(long epoch) {
-        Open before = open.getAndUpdate(
-                now -> now.isOld(epoch) ? new Open(now.primary(), now.inUse(), now.beside(), null) : now);
-        Numbered old = before.old();
-        if (before.isOld(epoch) && old != null) {
+        Open before = open;
+        Numbered old = before.old;
+        if (old != null && old.epoch == epoch) {
+            open = new Open(before.primary, before.beside, null);
             close(old);
-            log.info(
-                    "bus: coordinator {} is closed, switch {} is complete",
-                    old.backend().type(),
-                    epoch);
+            log.info("bus: coordinator {} is closed, switch {} is complete", old.backend.type(), epoch);
         }
     }
 
     /** Instead of {@link #switchTo}: closes the one beside; without effect when another or none is there. */
     public void dropBeside(long epoch, String why) {
-        Open before = open.getAndUpdate(
-                now -> now.isBeside(epoch) ? new Open(now.primary(), now.inUse(), null, now.old()) : now);
-        Numbered beside = before.beside();
-        if (before.isBeside(epoch) && beside != null) {
+        Open before = open;
+        Numbered beside = before.beside;
+        if (beside != null && beside.epoch == epoch) {
+            open = new Open(before.primary, null, before.old);
             close(beside);
-            log.info(
-                    "bus: coordinator {} of switch {} is dropped: {}",
-                    beside.backend().type(),
-                    epoch,
-                    why);
+            log.info("bus: coordinator {} of switch {} is dropped: {}", beside.backend.type(), epoch, why);
         }
     }
 
-    /** Closes all. */
+    /** Closes all; for any thread. */
     void close() {
-        Open last = open.get();
-        close(last.beside());
-        close(last.old());
-        last.primary().close();
+        Open last = open;
+        close(last.beside);
+        close(last.old);
+        last.primary.close();
     }
 
     private static void close(@Nullable Numbered numbered) {
         if (numbered != null) {
-            numbered.backend().close();
+            numbered.backend.close();
         }
     }
 
@@ -165,27 +154,6 @@ public final class Backends {
     /** An immutable snapshot of the open coordinators. */
     private record Open(
             Backend primary,
-            boolean inUse,
             @Nullable Numbered beside,
-            @Nullable Numbered old) {
-        boolean isBeside(long epoch) {
-            return beside != null && beside.epoch() == epoch;
-        }
-
-        boolean isOld(long epoch) {
-            return old != null && old.epoch() == epoch;
-        }
-
-        Open switched() {
-            return beside == null
-                    ? this
-                    : new Open(beside.backend(), true, null, new Numbered(beside.epoch(), primary));
-        }
-
-        String words() {
-            return beside == null
-                    ? NONE_BESIDE
-                    : "beside is " + beside.backend().type() + " of switch " + beside.epoch();
-        }
-    }
+            @Nullable Numbered old) {}
 }

@@ -81,7 +81,7 @@ public final class ClusterBus implements AutoCloseable {
 
     /**
      * Starts a coordinator, subscribes, and publishes through it from now on; the one before is closed. The first call settles the epoch of
-     * this start before. Blocks as long as the coordinator's start does, and up to a heartbeat for the epoch.
+     * this start before. Blocks as long as the coordinator's start does, and up to a heartbeat for the epoch. For one thread at a time.
      *
      * @param type its {@code @type}, for people
      * @throws dev.agora.spi.CoordinatorException when it cannot be started; the one before stays in use

@@ -18,9 +18,7 @@ import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.Payload;
 import java.time.Duration;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,7 +45,7 @@ final class Publisher {
     private static final long CALM_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final BusParts parts;
-    private final Supplier<List<Coordinator>> targets;
+    private final Supplier<List<Backend>> targets;
     private final Epoch epoch;
     private final Runnable onFailure;
     private final Throttle gathering;
@@ -56,7 +54,6 @@ final class Publisher {
     private final Repeats overflows = new Repeats(Duration.ofSeconds(10));
     private final Calm calm = new Calm();
     private final Journal journal = new Journal(JOURNAL_FRAMES, JOURNAL_BYTES);
-    private IdentityHashMap<Coordinator, SendWindow> windows = new IdentityHashMap<>();
     private @Nullable LaneTimer nextLook;
     private long nextLookNanos;
     private boolean saidFailing;
@@ -65,7 +62,7 @@ final class Publisher {
     private String trouble = "";
 
     /** @param onFailure told on the bus lane when peers must hear of frames by node calls */
-    Publisher(BusParts parts, Supplier<List<Coordinator>> targets, Epoch epoch, Runnable onFailure) {
+    Publisher(BusParts parts, Supplier<List<Backend>> targets, Epoch epoch, Runnable onFailure) {
         this.parts = parts;
         this.targets = targets;
         this.epoch = epoch;
@@ -109,8 +106,8 @@ final class Publisher {
     /** Whether peers must be told by node calls what was published. */
     boolean isFailing() {
         long now = parts.nanos();
-        for (Coordinator target : targets.get()) {
-            if (window(target).isFailing(now)) {
+        for (Backend target : targets.get()) {
+            if (target.window().isFailing(now)) {
                 return true;
             }
         }
@@ -175,8 +172,8 @@ final class Publisher {
 
     private boolean shouldWait() {
         long now = parts.nanos();
-        for (Coordinator target : targets.get()) {
-            if (window(target).shouldWait(now)) {
+        for (Backend target : targets.get()) {
+            if (target.window().shouldWait(now)) {
                 return true;
             }
         }
@@ -191,10 +188,10 @@ final class Publisher {
         parts.counters().count(BusCounter.FRAMES_PUBLISHED);
         Payload payload = Payload.copyOf(frame);
         long now = parts.nanos();
-        for (Coordinator target : targets.get()) {
-            SendWindow window = window(target);
+        for (Backend target : targets.get()) {
+            SendWindow window = target.window();
             if (window.hasRoom()) {
-                hand(target, window, payload);
+                hand(target.coordinator(), window, payload);
             } else {
                 window.skipped();
                 failed(SendWindow.MAX_FRAMES + " frames wait for it already");
@@ -265,8 +262,8 @@ final class Publisher {
 
     /** Looks once when the oldest frame under way would be late, or given up. {@code now} is when the caller last asked which are late. */
     private void planLook(long now) {
-        windows.values().stream()
-                .flatMapToLong(window -> window.nextNanos(now).stream())
+        targets.get().stream()
+                .flatMapToLong(target -> target.window().nextNanos(now).stream())
                 .min()
                 .ifPresent(next -> lookBy(next, now));
     }
@@ -286,12 +283,12 @@ final class Publisher {
     private void look() {
         nextLook = null;
         long now = parts.nanos();
-        for (SendWindow window : windows.values()) {
-            for (int lost = window.giveUp(now); lost > 0; lost--) {
+        for (Backend target : targets.get()) {
+            for (int lost = target.window().giveUp(now); lost > 0; lost--) {
                 failed("nothing was heard of a frame for " + SendWindow.LIMIT_SECONDS + " s");
             }
         }
-        if (windows.values().stream().anyMatch(window -> window.isSlow(now))) {
+        if (targets.get().stream().anyMatch(target -> target.window().isSlow(now))) {
             sayFailing();
             onFailure.run();
         }
@@ -299,19 +296,5 @@ final class Publisher {
             planFlush();
         }
         planLook(now);
-    }
-
-    /** The window of a coordinator that frames go to; those of closed ones are dropped. */
-    private SendWindow window(Coordinator target) {
-        SendWindow known = windows.get(target);
-        if (known != null) {
-            return known;
-        }
-        IdentityHashMap<Coordinator, SendWindow> present = new IdentityHashMap<>();
-        targets.get()
-                .forEach(open -> present.put(open, Objects.requireNonNullElseGet(windows.get(open), SendWindow::new)));
-        SendWindow fresh = present.computeIfAbsent(target, open -> new SendWindow());
-        windows = present;
-        return fresh;
     }
 }
