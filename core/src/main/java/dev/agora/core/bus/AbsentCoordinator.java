@@ -15,15 +15,7 @@ import java.util.concurrent.CompletionStage;
  * Stands in when there is no backend: refuses every payload with the reason, so events travel by node RPC alone.
  * Immutable.
  */
-final class AbsentCoordinator implements Coordinator {
-    private final String reason;
-    private final Instant since;
-
-    AbsentCoordinator(String reason, Instant since) {
-        this.reason = reason;
-        this.since = since;
-    }
-
+record AbsentCoordinator(String reason, Instant since) implements Coordinator {
     @Override
     public void start() {}
 

@@ -13,6 +13,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.Causes;
+import dev.agora.core.runtime.SoleTask;
 import dev.agora.core.wireformat.bus.HelloAnswerRecord;
 import dev.agora.core.wireformat.bus.HelloRequestRecord;
 import dev.agora.core.wireformat.event.FetchAnswerRecord;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * Makes and serves the bus's two node RPCs. A hello exchanges boot ids and positions; a fetch asks the origin or any
  * peer for missing frames. State confined to the bus lane.
  */
-final class NodeCalls implements Receiver.Calls {
+final class NodeCalls {
     /** Node call that asks for frames. */
     static final String FETCH = "bus-fetch";
 
@@ -62,7 +63,7 @@ final class NodeCalls implements Receiver.Calls {
     private final Receiver receiver;
     private final Set<NodeId> telling = new HashSet<>();
     private final AtomicInteger waiting = new AtomicInteger();
-    private boolean tellPlanned;
+    private final SoleTask tells;
 
     /** Serves the calls, so it must be made before the node RPC server starts. */
     NodeCalls(
@@ -77,6 +78,7 @@ final class NodeCalls implements Receiver.Calls {
         this.publisher = publisher;
         this.epoch = epoch;
         this.isUp = isUp;
+        this.tells = new SoleTask(parts.lane(), this::tell);
         this.receiver = new Receiver(parts, listeners, this);
         rpc.serveAsync(FETCH, (_, bytes) -> onLane(() -> frames(parse(FetchRequestRecord.parser(), bytes))));
         rpc.serveAsync(
@@ -87,8 +89,8 @@ final class NodeCalls implements Receiver.Calls {
         return receiver;
     }
 
-    @Override
-    public void hello(ReceiveEffect.Hello hello) {
+    /** Sends a hello; its outcome goes to the receiver as an event. */
+    void hello(ReceiveEffect.Hello hello) {
         NodeId node = hello.node();
         hello(node, greeting(hello.random(), isUrgent()))
                 .whenComplete((answer, failure) -> parts.lane().execute(() -> {
@@ -103,8 +105,8 @@ final class NodeCalls implements Receiver.Calls {
                 }));
     }
 
-    @Override
-    public void fetch(ReceiveEffect.Fetch fetch) {
+    /** Asks for frames; the outcome goes to the receiver as an event. */
+    void fetch(ReceiveEffect.Fetch fetch) {
         FetchRequestRecord request = FetchRequestRecord.newBuilder()
                 .setOrigin(fetch.origin().value())
                 .setBootHigh(fetch.boot().high())
@@ -158,11 +160,7 @@ final class NodeCalls implements Receiver.Calls {
 
     /** Tells all peers this node's place soon; more calls before that are one. */
     void planTell() {
-        parts.lane().requireOwner();
-        if (!tellPlanned) {
-            tellPlanned = true;
-            parts.lane().execute(this::tell);
-        }
+        tells.plan();
     }
 
     /** Asks the live peers which epoch they saw of this node id; ends within a heartbeat. */
@@ -188,7 +186,6 @@ final class NodeCalls implements Receiver.Calls {
     }
 
     private void tell() {
-        tellPlanned = false;
         long last = publisher.last();
         HelloRequestRecord request = greeting(0, true);
         for (Member member : parts.membership().view().livePeers()) {

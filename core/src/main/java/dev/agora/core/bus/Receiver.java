@@ -31,11 +31,11 @@ final class Receiver {
 
     private final BusParts parts;
     private final List<BusListener> listeners;
-    private final Calls calls;
+    private final NodeCalls calls;
     private final ReceivingEngine engine;
     private final Repeats twins = new Repeats(Duration.ofMinutes(1));
 
-    Receiver(BusParts parts, List<BusListener> listeners, Calls calls) {
+    Receiver(BusParts parts, List<BusListener> listeners, NodeCalls calls) {
         this.parts = parts;
         this.listeners = listeners;
         this.calls = calls;
@@ -43,13 +43,6 @@ final class Receiver {
                 parts.settings().heartbeat().toNanos(),
                 BusBounds.STANDARD,
                 parts.sources().random());
-    }
-
-    /** Calls to other nodes; each ends in an event for {@link #step}. */
-    interface Calls {
-        void hello(ReceiveEffect.Hello hello);
-
-        void fetch(ReceiveEffect.Fetch fetch);
     }
 
     /** Takes a payload of the topic. */

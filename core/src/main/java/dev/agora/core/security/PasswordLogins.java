@@ -306,13 +306,9 @@ public final class PasswordLogins implements Authenticator {
     }
 
     private String cacheKey(String name, String password, String hash) {
-        return digest(List.of(LinearText.lower(name), hash, password));
-    }
-
-    private String digest(List<String> parts) {
         MessageDigest digest = Sha256.begin();
         digest.update(secret);
-        for (String part : parts) {
+        for (String part : List.of(LinearText.lower(name), hash, password)) {
             byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
             digest.update((byte) (bytes.length >>> 8));
             digest.update((byte) bytes.length);

@@ -125,9 +125,7 @@ public final class CoordinatorChange {
         try {
             present.maker().make(type, given).close();
             return Optional.empty();
-        } catch (CoordinatorException wrong) {
-            return Optional.of(wrong.getMessage());
-        } catch (IllegalArgumentException wrong) {
+        } catch (CoordinatorException | IllegalArgumentException wrong) {
             return Optional.of(Objects.requireNonNullElse(wrong.getMessage(), wrong.toString()));
         }
     }

@@ -12,42 +12,20 @@ import java.util.TreeMap;
 /**
  * Creates coordinators from the plug-ins found, with this node's resources. Fields marked local-only never leave the
  * node: they are taken from its own settings and left out of the replicated value. Immutable; safe for all threads.
+ *
+ * @param loader the plug-ins found
+ * @param loan the resources that this node lends to a coordinator
+ * @param own this node's own settings
  */
-public final class CoordinatorMaker {
-    private final CoordinatorLoader loader;
-    private final CoordinatorLoan loan;
-    private final CoordinatorConfig own;
-
-    /** Makes with {@code loader} and {@code loan}; local-only fields come from {@code own}. */
-    public CoordinatorMaker(CoordinatorLoader loader, CoordinatorLoan loan, CoordinatorConfig own) {
-        this.loader = loader;
-        this.loan = loan;
-        this.own = own;
-    }
-
-    /** The plug-ins found. */
-    public CoordinatorLoader loader() {
-        return loader;
-    }
-
-    /** What the node's own settings say. */
-    CoordinatorConfig own() {
-        return own;
-    }
-
+public record CoordinatorMaker(CoordinatorLoader loader, CoordinatorLoan loan, CoordinatorConfig own) {
     /** A coordinator, not started. @throws dev.agora.spi.CoordinatorException when there is no plug-in or a field does not fit */
     Coordinator make(String type, Map<String, String> fields) {
-        return loader.create(type, withLocal(type, fields), loan);
+        return make(type, fields, loan);
     }
 
     /** The same with another loan, as for a probe. */
     Coordinator make(String type, Map<String, String> fields, CoordinatorLoan lent) {
         return loader.create(type, withLocal(type, fields), lent);
-    }
-
-    /** What this node lends. */
-    public CoordinatorLoan loan() {
-        return loan;
     }
 
     /** Whether coordinators of the type listen on this node's address. */

@@ -35,8 +35,7 @@ public final class CoordinatorProbe {
     private static final int PROBE_BYTES = 16;
 
     private final CoordinatorMaker maker;
-    private final CoordinatorLoan receiverLoan;
-    private final CoordinatorLoan senderLoan;
+    private final Loans loans;
     private final Sources sources;
     private final List<Step> steps = new ArrayList<>();
     private volatile int limitBytes = Payload.MAX_BYTES; // Published to the caller of run.
@@ -50,8 +49,7 @@ public final class CoordinatorProbe {
     /** A probe by the plug-ins of {@code maker}. */
     public CoordinatorProbe(CoordinatorMaker maker, Loans loans, Sources sources) {
         this.maker = maker;
-        this.receiverLoan = loans.receiver();
-        this.senderLoan = loans.sender();
+        this.loans = loans;
         this.sources = sources;
     }
 
@@ -76,8 +74,8 @@ public final class CoordinatorProbe {
 
     private void attempt(String type, Map<String, String> fields, List<Coordinator> made, ExecutorService worker) {
         boolean works = step("settings", worker, START_LIMIT, () -> {
-            made.add(maker.make(type, fields, receiverLoan));
-            made.add(maker.make(type, fields, senderLoan));
+            made.add(maker.make(type, fields, loans.receiver));
+            made.add(maker.make(type, fields, loans.sender));
             return "";
         });
         if (!works) {
