@@ -6,7 +6,11 @@ import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Poll;
 import dev.agora.core.runtime.Sources;
 
-/** The dependencies that the sending and the receiving half of the bus share. Whoever changes what a tick looks at stirs {@code ticks}. */
+/**
+ * The dependencies that the sending and the receiving half of the bus share.
+ *
+ * @param ticks the bus's timer, which rests while nothing is under way; code that gives it work must stir it
+ */
 record BusParts(
         BusSettings settings,
         Lane lane,

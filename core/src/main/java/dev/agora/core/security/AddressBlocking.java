@@ -247,7 +247,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         }
     }
 
-    /** The log brought a word: a new one, or an old one again. Called by the applying thread. */
+    /** Takes a block or unblock that the log brought; it may be an old one again. Called by the applying thread. */
     public void logged(BlockChange change) {
         if (late.isLate(change)) {
             late.look(); // The store holds it, or what followed it.
@@ -346,7 +346,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
                 .findFirst();
     }
 
-    /** Puts a word in force here, tells the others, and stores it. */
+    /** Puts a change in force here, tells the other nodes, and stores it. */
     private BlockAnswer say(BlockChange change) {
         table.take(change);
         return spread(change);

@@ -42,7 +42,7 @@ final class BlockTable {
         this.allowed = allowed;
     }
 
-    /** Takes a word; returns whether it was later than what was known. @throws IllegalArgumentException when its range cannot be read */
+    /** Takes a change; returns whether it was later than what was known. @throws IllegalArgumentException when its range cannot be read */
     synchronized boolean take(BlockChange change) {
         AddressRange range = AddressRange.parse(change.range());
         BlockChange before = words.get(range);
@@ -55,7 +55,7 @@ final class BlockTable {
         return true;
     }
 
-    /** Takes a word if its range has that {@link #state}; returns whether it did. */
+    /** Takes a change if its range has that {@link #state}; returns whether it did. */
     synchronized boolean takeIfInState(BlockChange change, String state) {
         return state(AddressRange.parse(change.range())).equals(state) && take(change);
     }
@@ -70,7 +70,7 @@ final class BlockTable {
         return word(range).filter(word -> word.isInForce(clock.instant()));
     }
 
-    /** Takes words; returns whether one of them was later than what was known. The lock is free between two, because the applying thread needs it too. */
+    /** Takes changes; returns whether one of them was later than what was known. The lock is free between two, because the applying thread needs it too. */
     boolean takeAll(List<BlockChange> changes) {
         boolean isNews = false;
         for (BlockChange change : changes) {
@@ -79,15 +79,15 @@ final class BlockTable {
         return isNews;
     }
 
-    /** Forgets the words of over a week ago on all ranges but {@code known}. The cluster has forgotten that it lifted them while this node was away. */
+    /** Forgets the changes of over a week ago for all ranges but {@code known}. The cluster has forgotten that it lifted them while this node was away. */
     void forgetOldBut(Set<String> known) {
         Instant oldest = clock.instant().minus(KEPT);
         words.values().removeIf(change -> change.saidAt().isBefore(oldest) && !known.contains(change.range()));
     }
 
     /**
-     * A version later than the last word on a range: the clock's time, or one more than that word's where clocks differ. Only words on one range
-     * are ever compared, so a clock that is ahead moves the versions of the ranges that it spoke of, and no others.
+     * A version later than that of a range's last change: the clock's time, or one more than that version where clocks differ. Only changes of one range
+     * are ever compared, so a clock that is ahead moves the versions of the ranges that its node changed, and no others.
      */
     synchronized long nextVersion(AddressRange range) {
         BlockChange last = words.get(range);
@@ -95,12 +95,12 @@ final class BlockTable {
         return last == null ? now : Math.max(last.version() + 1, now);
     }
 
-    /** The last word on a range; empty when none is known. */
+    /** The last change of a range; empty when none is known. */
     synchronized Optional<BlockChange> word(AddressRange range) {
         return Optional.ofNullable(words.get(range));
     }
 
-    /** Number of words. */
+    /** Number of ranges held. */
     synchronized int size() {
         return words.size();
     }
@@ -147,7 +147,7 @@ final class BlockTable {
         return Optional.empty();
     }
 
-    /** Forgets words whose block ended or was lifted a week ago, and old automatic blocks, when the table has doubled or may have too many of those. */
+    /** Forgets ranges whose block ended or was lifted a week ago, and old automatic blocks, when the table has doubled or may have too many of those. */
     private void trim() {
         if (words.size() < trimAt) {
             return;

@@ -29,7 +29,7 @@ final class BlockWriter {
         var _ = lane.every(RETRY, this::retry);
     }
 
-    /** Writes a word; returns whether the log holds it, or a later one. Blocks; what could not be written waits. */
+    /** Writes a change; returns whether the log holds it, or a later one. Blocks; what could not be written waits. */
     boolean write(BlockChange change) {
         boolean isStored = attempt(change);
         if (!isStored) {
@@ -42,7 +42,7 @@ final class BlockWriter {
         return isStored;
     }
 
-    /** Words that the log does not hold yet. */
+    /** The changes that the log does not hold yet. */
     List<BlockChange> waiting() {
         return List.copyOf(waiting.values());
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The accounts of which this node may lack a revocation. A doubt lasts until the node has caught up with the cluster. Safe for all threads. */
+/** Tracks the accounts whose password may have been revoked without this node hearing of it. Such a doubt lasts until the node has caught up with the cluster. Safe for all threads. */
 public final class CredentialDoubts {
     private final OperationWriter writer;
     /** Each account with a mark of its latest doubt. The empty key stands for all accounts. */

@@ -1,7 +1,7 @@
 package dev.agora.core.security;
 
 /**
- * The failures of one client on all nodes within {@code security.window}, as far as this node was told.
+ * The number of failed logins and protocol errors of one client on all nodes within {@code security.window}, as far as this node was told.
  *
  * @param client an IPv4 address, or an IPv6 network of 64 bits
  * @param logins failed logins that no good login has made up for

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class LateWords {
     private static final Logger log = LoggerFactory.getLogger(LateWords.class);
 
-    /** A word on its way to all nodes is younger. */
+    /** A block that reaches the nodes without delay is younger than this. */
     private static final Duration LATE = Duration.ofSeconds(10);
 
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -38,7 +38,7 @@ final class LateWords {
      * Keeps nothing yet.
      *
      * @param lane where pauses are waited for
-     * @param caughtUp gets the kept words once the store shows what the cluster had acknowledged; may block
+     * @param caughtUp gets the held blocks once the store shows what the cluster had acknowledged; may block
      */
     LateWords(OperationWriter writer, Lane lane, WallClock clock, Consumer<List<BlockChange>> caughtUp) {
         this.writer = writer;
@@ -47,12 +47,12 @@ final class LateWords {
         this.caughtUp = caughtUp;
     }
 
-    /** Whether a word blocks and was said some time ago. */
+    /** Whether a change is a block that was made some time ago. */
     boolean isLate(BlockChange change) {
         return change.isBlocked() && change.saidAt().isBefore(clock.instant().minus(LATE));
     }
 
-    /** Keeps a word until the replica has caught up: one that may not be stored. */
+    /** Holds a block back until the replica has caught up. The store may lack it. */
     void keep(BlockChange change) {
         waiting.merge(change.range(), change, (one, other) -> other.isAfter(one) ? other : one);
         look();
@@ -80,7 +80,7 @@ final class LateWords {
         } while (!wanted.compareAndSet(seen, 0));
     }
 
-    /** Returns whether the replica has caught up and the words were told. */
+    /** Returns whether the replica has caught up and the held blocks were passed on. */
     private boolean tell() {
         // Taken before the cluster is asked: what lifted one of them is then among what the replica catches up with.
         List<BlockChange> words = List.copyOf(waiting.values());

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Takes back the failed logins of a client under a name once it has logged in under that name. Only the node where they failed knows the name, so the others tell it of good
- * logins. Safe for all threads, and never blocks.
+ * Forgives mistyped passwords: once a client logs in under a name, its failed logins under that name count no more. Only the node
+ * where a login failed knows the name, so the other nodes tell it of good logins. Safe for all threads, and never blocks.
  */
 final class Mistakes {
     private static final int MOST = 16_384;

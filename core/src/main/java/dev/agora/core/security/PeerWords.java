@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recovers from peers the state that no store holds, after events were lost: blocks that wait for a quorum, and counts
- * of failures. Also answers the peers' requests, with {@link WordPages} in the form of the missed events. Safe for all
- * threads; never blocks.
+ * Exchanges blocked addresses and counts of failed logins with the other nodes by node RPC. After events were lost, it
+ * fetches what no store holds: the blocks that wait for a quorum, and the counts. It answers the same requests of peers
+ * with {@link WordPages}. Safe for all threads; never blocks.
  */
 public final class PeerWords {
     private static final Logger log = LoggerFactory.getLogger(PeerWords.class);

@@ -21,7 +21,7 @@ final class WordPages {
     /** Where the first page begins. */
     static final String START = "";
 
-    /** Most bytes of words on blocks in a page. */
+    /** Most bytes of blocks and unblocks in a page. */
     static final int MOST_BYTES = 192 * 1024;
 
     /** From how many counts on a page is full; one client's more at most, it stays below {@link EventCodec#MAX_BYTES}. */

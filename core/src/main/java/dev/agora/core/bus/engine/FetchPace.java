@@ -1,7 +1,7 @@
 package dev.agora.core.bus.engine;
 
 /**
- * Fits the fetches for one origin to the speed of the link, as measured by the last answer. A repair begins with
+ * Decides how many frames a fetch asks for, by how long the last answer took. A repair begins with
  * {@value #FIRST_FRAMES} frames. Each further fetch asks for as many as the link carries in three eighths of a heartbeat. Confined to
  * the bus lane.
  */
