@@ -83,8 +83,9 @@ public final class ReplicatedDelivery implements DeliveryService {
         }
         int plus = local.indexOf('+');
         String user = plus < 0 ? local : local.substring(0, plus);
-        Optional<String> folder =
-                plus < 0 || plus == local.length() - 1 ? Optional.empty() : Optional.of(LinearText.composed(local.substring(plus + 1)));
+        Optional<String> folder = plus < 0 || plus == local.length() - 1
+                ? Optional.empty()
+                : Optional.of(LinearText.composed(local.substring(plus + 1)));
         if (folder.isPresent() && !writer.catchUp()) {
             return new Resolution.Unavailable(
                     "the other nodes did not confirm in time whether the folder exists: try again");

@@ -31,8 +31,7 @@ public final class PartText {
         if (!named.isEmpty() || !type.subtype().equalsIgnoreCase("HTML")) {
             return named;
         }
-        Matcher meta =
-                META.matcher(octets.first(PRESCAN_OCTETS).toString());
+        Matcher meta = META.matcher(octets.first(PRESCAN_OCTETS).toString());
         // A charset in which the tag itself reads otherwise could hide markup from a filter.
         boolean fits = meta.find()
                 && !Utf7.isNamed(meta.group(1))

@@ -146,7 +146,8 @@ public final class Smarthost implements Outgoing {
                                 + " takes only addresses in ASCII; write a domain in its form with xn--");
             }
             String extensions = (offers("8BITMIME") ? " BODY=8BITMIME" : "") + (isAscii ? "" : " SMTPUTF8");
-            if (!isFine(client.sendCommand("MAIL", "FROM:<" + DecodedText.octets(letter.sender()) + ">" + extensions))) {
+            if (!isFine(
+                    client.sendCommand("MAIL", "FROM:<" + DecodedText.octets(letter.sender()) + ">" + extensions))) {
                 return refusal();
             }
             Map<String, String> replies = new LinkedHashMap<>();

@@ -96,7 +96,8 @@ public final class MailBenchmark {
             sections.add(new FigureTable.Section(row.name(), occasion, machine, row.measure(stage)));
             return true;
         } catch (Exception | AssertionError failed) {
-            System.err.println("mail: row " + row.name() + " could not be measured; the nodes' logs stay in " + stage.keepLogs());
+            System.err.println(
+                    "mail: row " + row.name() + " could not be measured; the nodes' logs stay in " + stage.keepLogs());
             failed.printStackTrace();
             return false;
         } finally {

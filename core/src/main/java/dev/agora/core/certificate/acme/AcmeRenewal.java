@@ -230,9 +230,8 @@ public final class AcmeRenewal implements Task.Work {
         private Order open(Login login, AcmeServer server, Optional<KeyedChain> present)
                 throws AcmeException, IOException {
             Optional<OpenOrder> begun = state.order()
-                    .filter(order ->
-                            order.directory().equals(renewal.directory())
-                                    && order.names().equals(settings.names()));
+                    .filter(order -> order.directory().equals(renewal.directory())
+                            && order.names().equals(settings.names()));
             if (begun.isPresent()) {
                 Order order = login.bindOrder(URI.create(begun.get().url()).toURL());
                 try {
@@ -249,8 +248,8 @@ public final class AcmeRenewal implements Task.Work {
                 }
             }
             Order order = create(login, server, present);
-            note(state.withOrder(
-                    new OpenOrder(renewal.directory(), order.getLocation().toString(), settings.names(), AcmeKey.create())));
+            note(state.withOrder(new OpenOrder(
+                    renewal.directory(), order.getLocation().toString(), settings.names(), AcmeKey.create())));
             return order;
         }
 

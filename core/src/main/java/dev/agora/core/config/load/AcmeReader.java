@@ -31,9 +31,10 @@ final class AcmeReader {
         if (!config.names().isEmpty()) {
             check(config, values);
             if (hasFiles) {
-                values.warnings().add(ConfigProblem.general(
-                        "acme.names is set, and clients of this node may be shown the files of tls.cert-path or jmap.cert-path all the same;"
-                                + " leave those out for the certificate that the cluster orders"));
+                values.warnings()
+                        .add(ConfigProblem.general(
+                                "acme.names is set, and clients of this node may be shown the files of tls.cert-path or jmap.cert-path all the same;"
+                                        + " leave those out for the certificate that the cluster orders"));
             }
         }
         return config;

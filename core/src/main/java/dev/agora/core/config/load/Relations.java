@@ -145,8 +145,10 @@ final class Relations {
                         "cluster.seed-nodes",
                         "needs cluster.advertise-addr (rpc-advertise-addr) too: the address under which the others reach this node");
             } else if (key.isPresent()) {
-                values.warnings().add(ConfigProblem.general(
-                        "cluster.advertise-addr (rpc-advertise-addr) is not set: only nodes on this host can join"));
+                values.warnings()
+                        .add(
+                                ConfigProblem.general(
+                                        "cluster.advertise-addr (rpc-advertise-addr) is not set: only nodes on this host can join"));
             }
         }
     }
@@ -257,6 +259,8 @@ final class Relations {
 
     private static boolean isLoopback(String host) {
         return host.equals("localhost")
-                || ValueParser.literal(host).filter(InetAddress::isLoopbackAddress).isPresent();
+                || ValueParser.literal(host)
+                        .filter(InetAddress::isLoopbackAddress)
+                        .isPresent();
     }
 }

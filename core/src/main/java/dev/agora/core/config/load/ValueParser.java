@@ -69,7 +69,9 @@ final class ValueParser {
         }
         boolean dottedDigits = bare.matches("[0-9.]+");
         boolean valid = !bracketed
-                && (dottedDigits ? literal(bare).isPresent() : HOST_NAME.matcher(bare).matches());
+                && (dottedDigits
+                        ? literal(bare).isPresent()
+                        : HOST_NAME.matcher(bare).matches());
         return valid ? Optional.of(bare) : Optional.empty();
     }
 

@@ -75,8 +75,8 @@ public final class NodeSecurity implements ChangeListener {
             throws IOException {
         PeerWords peers = new PeerWords(parts.rpc, parts.membership);
         MemberAddresses members = new MemberAddresses(parts.membership);
-        AddressPolicy policy =
-                AddressPolicy.of(config.security(), config.proxy(), config.lmtp().trustedIps());
+        AddressPolicy policy = AddressPolicy.of(
+                config.security(), config.proxy(), config.lmtp().trustedIps());
         this.blocking = closing.add(
                 "address blocks",
                 new AddressBlocking(

@@ -48,8 +48,7 @@ record DeliveryCommands(WriteSet writes, Place place, Instant at) {
         }
         AccountEdit edit = new AccountEdit(writes, account.get(), place);
         MailboxId mailbox = choose(edit, target.mailbox());
-        if (edit.mailboxes().require(mailbox).uids().next() > Uid.MAX
-                && edit.hasFormat(LogFormats.CLEAN_REFUSALS)) {
+        if (edit.mailboxes().require(mailbox).uids().next() > Uid.MAX && edit.hasFormat(LogFormats.CLEAN_REFUSALS)) {
             return new Recipient(DeliveryOutcome.OVER_QUOTA, account.get().position());
         }
         var content = new StoredEmail.Content(message.body().blob(), target.header(), octets, at);

@@ -56,7 +56,8 @@ final class EmailChanges {
         edit.load().add(email.keywords().size() + email.mailboxes().size());
         StoredEmail after = switch (change) {
             case EmailChange.Destroy _ -> in(email, new TreeMap<>());
-            case EmailChange.Update update when !edit.hasFormat(LogFormats.CLEAN_REFUSALS) ->
+            case EmailChange.Update update
+            when !edit.hasFormat(LogFormats.CLEAN_REFUSALS) ->
                 in(email, places(edit, email, email.keywords(), update)).withKeywords(keywords(edit, email, update));
             // The keywords may be refused, so they come before the places take UIDs.
             case EmailChange.Update update -> {

@@ -55,7 +55,11 @@ final class EmailRows {
         edit.threads().count(old, email, concerned);
         edit.overhead().count(old, email);
         edit.store(heldOctets(email) - heldOctets(old));
-        edit.log().move(ChangeType.EMAIL, old == null ? Position.NONE : old.changes().last(), change(email));
+        edit.log()
+                .move(
+                        ChangeType.EMAIL,
+                        old == null ? Position.NONE : old.changes().last(),
+                        change(email));
         writes.put(Table.EMAILS, Keys.email(account, email.id()), EmailCodec.encode(email));
         return email;
     }

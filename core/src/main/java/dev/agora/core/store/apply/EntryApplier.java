@@ -231,8 +231,7 @@ public final class EntryApplier {
         }
 
         private OperationResult swapSettings(Command.SwapSettings command) {
-            if (!SettingsState.of(writes.reads().settings(command.prefix()))
-                    .equals(command.state())) {
+            if (!SettingsState.of(writes.reads().settings(command.prefix())).equals(command.state())) {
                 throw new Refusal(Reason.OTHER_STATE, "the settings " + command.prefix() + " were changed meanwhile");
             }
             command.changes().forEach(this::putSetting);

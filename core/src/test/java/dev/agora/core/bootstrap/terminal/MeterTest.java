@@ -13,7 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The line of progress, after a minute of work on 100 units. */
 class MeterTest {
     @ParameterizedTest
-    @CsvSource(delimiter = ';', value = {"25; 25 %, 0:03:00 left", "100; 100 %, 0:00:00 left", "150; 100 %, 0:00:00 left"})
+    @CsvSource(
+            delimiter = ';',
+            value = {"25; 25 %, 0:03:00 left", "100; 100 %, 0:00:00 left", "150; 100 %, 0:00:00 left"})
     void showsTheShareDoneAndTheTimeLeft(long reached, String end) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         AtomicLong nanos = new AtomicLong();

@@ -170,9 +170,7 @@ final class SubmissionTest extends OnJmapNode {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
                     {"keywords/a": true}      | {"keywords/b": true}      | a b
                     {"keywords/a": true}      | {"keywords": {"b": true}} | b
                     {"keywords": {"a": true}} | {"keywords/b": true}      | b

@@ -19,7 +19,8 @@ final class MailboxCommands {
 
     void create(ImapCommand.Create create) {
         if (create.uses().size() > 1) {
-            client.out.tagged(create.tag(), "NO [USEATTR] A mailbox may have one special use of " + ImapCommand.Create.USES);
+            client.out.tagged(
+                    create.tag(), "NO [USEATTR] A mailbox may have one special use of " + ImapCommand.Create.USES);
             return;
         }
         Optional<String> role = create.uses().stream().findFirst().map(use -> LinearText.lower(use.substring(1)));

@@ -119,8 +119,10 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
     }
 
     private static Slice range(Slice whole, JsonNode source) {
-        long offset = source.hasNonNull("offset") ? Json.number(source.get("offset")).orElse(-1L) : 0;
-        long length = source.hasNonNull("length") ? Json.number(source.get("length")).orElse(-1L) : whole.size() - offset;
+        long offset =
+                source.hasNonNull("offset") ? Json.number(source.get("offset")).orElse(-1L) : 0;
+        long length =
+                source.hasNonNull("length") ? Json.number(source.get("length")).orElse(-1L) : whole.size() - offset;
         if (offset < 0 || length < 0 || length > whole.size() - offset) {
             throw MethodError.invalidProperties("the blob has " + whole.size() + " octets, not that range", "data");
         }

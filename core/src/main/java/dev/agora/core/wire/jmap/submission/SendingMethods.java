@@ -19,10 +19,18 @@ public final class SendingMethods {
     public static List<JmapMethod> all(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
         SubmissionQuery query = new SubmissionQuery();
         return List.of(
-                GetMethod.of("Identity/get", Capability.SUBMISSION, Identities.PROPERTIES, GetMethod.all(ChangeType.IDENTITY, Identities::all)),
+                GetMethod.of(
+                        "Identity/get",
+                        Capability.SUBMISSION,
+                        Identities.PROPERTIES,
+                        GetMethod.all(ChangeType.IDENTITY, Identities::all)),
                 ChangesMethod.of("Identity/changes", Capability.SUBMISSION, ChangeType.IDENTITY, Ids.IDENTITY),
                 SetMethod.of("Identity/set", Capability.SUBMISSION, ChangeType.IDENTITY, Identities::set),
-                GetMethod.of("EmailSubmission/get", Capability.SUBMISSION, Submission.PROPERTIES, GetMethod.all(ChangeType.EMAIL_SUBMISSION, Submission::all)),
+                GetMethod.of(
+                        "EmailSubmission/get",
+                        Capability.SUBMISSION,
+                        Submission.PROPERTIES,
+                        GetMethod.all(ChangeType.EMAIL_SUBMISSION, Submission::all)),
                 ChangesMethod.of(
                         "EmailSubmission/changes", Capability.SUBMISSION, ChangeType.EMAIL_SUBMISSION, Ids.SUBMISSION),
                 JmapMethod.read("EmailSubmission/query", Capability.SUBMISSION, query::call),
