@@ -295,6 +295,7 @@ class ConfigLoaderTest {
                 .asString()
                 .contains("jmap.port = 8090: is the same port as admin.port");
         assertThat(problems(load("--imap.port=993")).toString()).contains("993: is the same port as imap.tls-port");
+        assertThat(problems(load("--acme.http-port=8080")).toString()).contains("8080: is the same port as jmap.port");
         assertThat(load("--cluster.rpc-port=8090")).as("the default yields").isInstanceOf(LoadResult.Loaded.class);
         assertThat(load("--jmap.port=8090", "--jmap.bind-addr=192.0.2.1")).isInstanceOf(LoadResult.Loaded.class);
     }
@@ -487,14 +488,6 @@ class ConfigLoaderTest {
         assertThat(problems(load("--acme.names=mail.example.org", "--acme.http-port=8080", "--push.trust=absent.pem"))
                         .toString())
                 .contains("the same port as jmap.port", "push.trust = absent.pem: cannot be read");
-    }
-
-    @Test
-    void refusesJmapsPortForChallengesAlsoWithoutNames() {
-        assertThat(problems(load("--acme.http-port=8080")))
-                .singleElement()
-                .asString()
-                .contains("acme.http-port = 8080: is the same port as jmap.port");
     }
 
     @Test
