@@ -16,7 +16,6 @@ import dev.agora.core.session.Sessions;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.SortedSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
@@ -43,6 +42,11 @@ final class Revocations implements BusListener, AutoCloseable {
     private final Ticker ticker;
     private final Lane lane = new Lane("revocations");
     private final Throttle confirmations = new Throttle(lane, BETWEEN_CONFIRMATIONS, this::confirm);
+    /** Apart from the confirmations, which may wait for the cluster. */
+    private final Lane looking = new Lane("revocations-look");
+
+    private final Throttle looks = new Throttle(looking, PAUSE, this::look);
+
     /** Since when the confirmations have found this node behind. Confined to the lane. */
     private OptionalLong behindSince = OptionalLong.empty();
 
@@ -83,12 +87,13 @@ final class Revocations implements BusListener, AutoCloseable {
 
     /** Looks at all sessions, for a revocation may have been missed. It tries until the store answers. */
     void lookAgain() {
-        Thread.ofVirtual().name("revocations").start(() -> {
-            if (!endRevoked(_ -> true)) {
-                LockSupport.parkNanos(PAUSE.toNanos());
-                lookAgain();
-            }
-        });
+        looks.plan();
+    }
+
+    private void look() {
+        if (!endRevoked(_ -> true)) {
+            looks.plan();
+        }
     }
 
     /** Tries until this node has caught up. The log then has brought each revocation. */
@@ -130,5 +135,6 @@ final class Revocations implements BusListener, AutoCloseable {
     @Override
     public void close() {
         lane.close();
+        looking.close();
     }
 }

@@ -60,6 +60,18 @@ final class RevocationsTest {
     }
 
     @Test
+    void looksNoMoreOnceItIsClosed() {
+        revocations.lookAgain();
+        await().until(() -> replica.failures() > 0);
+
+        revocations.close();
+        replica.comeBack();
+
+        await().during(Duration.ofSeconds(1)).until(() -> !ended.isDone());
+        assertThat(ended).isNotDone();
+    }
+
+    @Test
     void looksForMissedRevocationsUntilAReplicaAnswers() {
         revocations.lookAgain();
         await().until(() -> replica.failures() > 0);
