@@ -27,8 +27,16 @@ record DnsHook(Path program) implements Proof {
 
     @Override
     public void hide(List<Asked> asked) throws IOException, InterruptedException {
+        List<String> failures = new ArrayList<>();
         for (Asked one : asked) {
-            run("cleanup", one);
+            try {
+                run("cleanup", one);
+            } catch (AcmeFailure failed) {
+                failures.add(String.valueOf(failed.getMessage()));
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw new AcmeFailure(String.join("; ", failures));
         }
     }
 

@@ -179,6 +179,17 @@ class AcmeRenewalIT {
     }
 
     @Test
+    void cleansUpEachNameThoughOneFails() throws Exception {
+        Path calls = folder.resolve("calls");
+        Files.writeString(pebble.dnsHook(), "#!/bin/sh\necho $1 $2 >>" + calls + "\nexit 3\n");
+
+        assertThatThrownBy(() -> run(Challenge.DNS_01, UnaryOperator.identity(), "a.example.org", "b.example.org"))
+                .hasMessageContaining("ended with 3");
+
+        assertThat(calls).content().contains("cleanup _acme-challenge.a.example", "cleanup _acme-challenge.b.example");
+    }
+
+    @Test
     void keepsWhatAHookPrintsOutOfTheHealthCheck() throws Exception {
         Files.writeString(pebble.dnsHook(), "#!/bin/sh\necho Bearer hidden\nexit 3\n");
 
