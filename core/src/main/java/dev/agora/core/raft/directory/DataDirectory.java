@@ -7,12 +7,8 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.wireformat.raft.IdentityRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -41,16 +37,15 @@ public final class DataDirectory implements AutoCloseable {
     public static final String IDENTITY = "identity";
 
     private static final String COPY = "identity.copy";
-    static final String LOCK = "lock";
 
     private final Path path;
-    private final FileChannel lockFile;
+    private final DirectoryLock lock;
     private final DataLoss loss;
     private Identity identity;
 
-    private DataDirectory(Path path, FileChannel lockFile, Identity identity, DataLoss loss) {
+    private DataDirectory(Path path, DirectoryLock lock, Identity identity, DataLoss loss) {
         this.path = path;
-        this.lockFile = lockFile;
+        this.lock = lock;
         this.identity = identity;
         this.loss = loss;
     }
@@ -65,10 +60,8 @@ public final class DataDirectory implements AutoCloseable {
     public static DataDirectory open(Path path, Optional<NodeId> node, NodeId otherwise, RandomSource random)
             throws IOException {
         Files.createDirectories(path);
-        FileChannel file = FileChannel.open(
-                path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        DirectoryLock lock = DirectoryLock.take(path);
         try {
-            lock(path, file);
             DataLoss loss = new DataLoss();
             setAsideIfOrdered(path, random, loss);
             Identity identity;
@@ -86,9 +79,9 @@ public final class DataDirectory implements AutoCloseable {
                 identity = Identity.empty(node.orElse(otherwise), random.dataId());
                 write(path, identity);
             }
-            return new DataDirectory(path, file, identity, loss);
+            return new DataDirectory(path, lock, identity, loss);
         } catch (IOException | RuntimeException failure) {
-            file.close();
+            lock.close();
             throw failure;
         }
     }
@@ -164,19 +157,6 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void lock(Path path, FileChannel file) throws IOException {
-        if (!DurableFiles.tryLock(file)) {
-            ByteBuffer holder = ByteBuffer.allocate(32);
-            file.read(holder, 0);
-            String pid = new String(holder.array(), 0, holder.position(), StandardCharsets.US_ASCII).strip();
-            throw new IOException("data directory " + path + " is in use by pid " + pid
-                    + "; stop that process or choose another data.path");
-        }
-        file.truncate(0);
-        String pid = Long.toString(ProcessHandle.current().pid());
-        file.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)), 0);
-    }
-
     /** The identity that a directory holds. */
     public static Identity read(Path path) throws IOException {
         Path stored = path.resolve(IDENTITY);
@@ -246,7 +226,7 @@ public final class DataDirectory implements AutoCloseable {
     /** Unlocks it. Idempotent. */
     @Override
     public void close() throws IOException {
-        lockFile.close(); // This releases the lock.
+        lock.close();
     }
 
     /** The ids in an earlier search index would name other users' mail. Only Lucene's commit points go, for a new directory may hold files that are not ours. */

@@ -15,7 +15,7 @@ import java.util.Set;
 /** Refuses a data directory that this process must not use or cannot write, before anything on disk has changed. Stateless. */
 public final class DirectoryCheck {
     /** What tells that a directory is a node's: one of these is there from the first start on. */
-    private static final Set<String> OURS = Set.of(DataDirectory.LOCK, "identity", DataDirectory.RAFT);
+    private static final Set<String> OURS = Set.of(DirectoryLock.FILE, DataDirectory.IDENTITY, DataDirectory.RAFT);
 
     /** What a new file system has of its own. */
     private static final String OF_THE_DISK = "lost+found";

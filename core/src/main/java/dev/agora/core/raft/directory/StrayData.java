@@ -2,10 +2,8 @@ package dev.agora.core.raft.directory;
 
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,7 +29,7 @@ public final class StrayData {
                     && !sibling.equals(path)
                     && !hasOtherPort(sibling, path)
                     && DataDirectory.holdsCluster(sibling)
-                    && !isLocked(sibling)) {
+                    && !DirectoryLock.isTaken(sibling)) {
                 throw new IOException("the new data directory " + path + " would start empty, but " + sibling
                         + " holds the data of a cluster and no process uses it: if the node's address has changed, set data.path to "
                         + sibling + " (or rename it); if you have put it away, move it out of " + parent
@@ -44,16 +42,5 @@ public final class StrayData {
     private static boolean hasOtherPort(Path sibling, Path own) {
         Matcher port = PORT.matcher(sibling.toString());
         return port.find() && !own.toString().endsWith(port.group());
-    }
-
-    /** Whether a process uses a data directory. */
-    public static boolean isLocked(Path directory) throws IOException {
-        Path file = directory.resolve(DataDirectory.LOCK);
-        if (!Files.exists(file)) {
-            return false;
-        }
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            return !DurableFiles.tryLock(channel);
-        }
     }
 }

@@ -3,9 +3,9 @@ package dev.agora.core.raft.log;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.DirectoryLock;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.SetAside;
-import dev.agora.core.raft.directory.StrayData;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
         if (!Files.isDirectory(folder)) {
             throw new IOException(folder + " is not a directory");
         }
-        if (StrayData.isLocked(folder)) {
+        if (DirectoryLock.isTaken(folder)) {
             throw new IOException("a node uses " + folder + "; stop it, or import a copy");
         }
         Identity identity;
