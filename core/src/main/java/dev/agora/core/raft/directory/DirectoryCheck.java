@@ -17,8 +17,8 @@ public final class DirectoryCheck {
     /** What tells that a directory is a node's: one of these is there from the first start on. */
     private static final Set<String> OURS = Set.of(DirectoryLock.FILE, DataDirectory.IDENTITY, DataDirectory.RAFT);
 
-    /** What a new file system has of its own. */
-    private static final String OF_THE_DISK = "lost+found";
+    /** What a new file system has of its own. It belongs to root. */
+    static final String OF_THE_DISK = "lost+found";
 
     /** Where an operator keeps earlier data, when the directory is a mount point and cannot be moved. */
     private static final String OLD = "old";

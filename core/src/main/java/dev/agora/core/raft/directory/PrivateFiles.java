@@ -57,6 +57,9 @@ public final class PrivateFiles extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) throws IOException {
+        if (directory.endsWith(DirectoryCheck.OF_THE_DISK)) {
+            return FileVisitResult.SKIP_SUBTREE;
+        }
         set(directory, DIRECTORY);
         return FileVisitResult.CONTINUE;
     }
@@ -69,10 +72,10 @@ public final class PrivateFiles extends SimpleFileVisitor<Path> {
         return FileVisitResult.CONTINUE;
     }
 
-    /** The node works meanwhile, so files go away. */
+    /** The node works meanwhile, so files go away. Only root may read the folder that the file system has of its own. */
     @Override
     public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-        if (failure instanceof NoSuchFileException) {
+        if (failure instanceof NoSuchFileException || file.endsWith(DirectoryCheck.OF_THE_DISK)) {
             return FileVisitResult.CONTINUE;
         }
         throw failure;

@@ -52,4 +52,17 @@ class PrivateFilesTest {
         assertThat(rights(outside)).isEqualTo("rw-r--r--");
         assertThat(lines.with("data directory " + data)).hasSize(1);
     }
+
+    @Test
+    void passesOverTheFileSystemsOwnFolderWithoutAWord() throws Exception {
+        // On a disk of its own the folder is root's, so the node may neither read nor change it.
+        Path foreign = Files.createDirectory(home.resolve("lost+found"));
+        set(home, "rwx------");
+        set(foreign, "---------");
+
+        PrivateFiles.close(home).join();
+
+        assertThat(lines.with(home.toRealPath().toString())).isEmpty();
+        assertThat(rights(foreign)).isEqualTo("---------");
+    }
 }
