@@ -18,6 +18,8 @@
   <logger name="org.apache.ratis" level="ERROR"/>
   <!-- What it tells of a damaged log, ReplicaCheck says in one line. -->
   <logger name="org.apache.ratis.server.raftlog.segmented" level="OFF"/>
+  <!-- IncomingSnapshots tells why a copy of the store has failed, and of a full disk only now and then. -->
+  <logger name="org.apache.ratis.server.impl.SnapshotInstallationHandler" level="OFF"/>
   <!-- It recommends an option of the JVM that nobody has to set. -->
   <logger name="org.apache.lucene.internal.vectorization" level="ERROR"/>
   <logger name="io.netty" level="ERROR"/>

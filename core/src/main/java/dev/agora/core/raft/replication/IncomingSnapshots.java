@@ -6,6 +6,7 @@ import dev.agora.core.raft.log.CheckpointStorage;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wireformat.raft.KeptFiles;
 import dev.agora.core.wireformat.raft.SnapshotOffer;
@@ -26,9 +27,12 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.function.CheckedFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the whole files of a snapshot that a leader sends, so that a transfer which is broken off can resume, and removes the rest of such a transfer.
@@ -41,6 +45,7 @@ public final class IncomingSnapshots {
     /** When no chunk and no offer has come for so long, what is left of a transfer is removed. */
     static final Duration PATIENCE = Duration.ofHours(1);
 
+    private static final Logger log = LoggerFactory.getLogger(IncomingSnapshots.class);
     private static final String WHOLE = "whole-";
     private static final int MOST_OFFERS = 8;
 
@@ -48,6 +53,7 @@ public final class IncomingSnapshots {
     private static final Duration STALL = Duration.ofSeconds(10);
 
     private final Ticker ticker;
+    private final Repeats fullDisk = new Repeats(Duration.ofMinutes(10));
 
     /** While the disk hangs, the leader begins one transfer after another. Each would keep a thread and a chunk. */
     private final Semaphore callers = new Semaphore(MOST_OFFERS);
@@ -140,7 +146,13 @@ public final class IncomingSnapshots {
         }
         // A chunk behind one that failed would stop the election timer of Ratis 3.3 for good.
         current = null;
-        InstallSnapshotReplyProto reply = ratis.apply(request);
+        InstallSnapshotReplyProto reply;
+        try {
+            reply = ratis.apply(request);
+        } catch (IOException | RuntimeException failed) {
+            tell(failed, folder, chunk);
+            throw failed;
+        }
         current = transfer;
         boolean isTaken = reply.getResult() == InstallSnapshotResult.SUCCESS;
         if (isTaken) {
@@ -161,12 +173,35 @@ public final class IncomingSnapshots {
         return reply;
     }
 
+    /** In place of Ratis, which {@code logback.xml} silences: it would log a stack trace for each try while the disk is too small. */
+    private void tell(Exception failed, Path folder, SnapshotChunkProto chunk) {
+        if (failed instanceof ServerNotReadyException) {
+            return; // The chunk came before the replica was open.
+        }
+        long missing = chunk.getTotalSize() - bytesBefore(chunk);
+        long free = folder.toFile().getUsableSpace();
+        if (free >= missing || failed instanceof RuntimeException) {
+            log.error("the copy of the leader's store has failed, it is tried again", failed);
+        } else if (fullDisk.next() > 0) {
+            log.error(
+                    "the copy of the leader's store has failed ({}): it needs {} more, and the disk of {} has {} free;"
+                            + " make room, or put data.path on a larger disk",
+                    failed.getMessage(),
+                    DiskSpace.words(missing),
+                    folder,
+                    DiskSpace.words(free));
+        }
+    }
+
+    private long bytesBefore(SnapshotChunkProto chunk) {
+        return chunk.getRequestIndex() == 0 ? 0 : received.bytes;
+    }
+
     private void count(SnapshotChunkProto chunk) {
-        long before = chunk.getRequestIndex() == 0 ? 0 : received.bytes;
         long more = chunk.getFileChunksList().stream()
                 .mapToLong(part -> part.getData().size())
                 .sum();
-        received = new Received(before + more, chunk.getTotalSize(), ticker.nanos());
+        received = new Received(bytesBefore(chunk) + more, chunk.getTotalSize(), ticker.nanos());
     }
 
     /** How far the transfer is, as what this node does; empty when none is under way. One that resumes counts only the missing files. Does not block. */

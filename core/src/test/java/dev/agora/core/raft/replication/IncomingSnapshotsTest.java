@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.NodeId;
 import dev.agora.core.wireformat.raft.SnapshotOffer;
+import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -192,5 +194,42 @@ class IncomingSnapshotsTest {
         assertThatIOException().isThrownBy(() -> send("first", 1, "absent/b.sst"));
 
         assertThatIOException().isThrownBy(() -> send("first", 2, "c.sst")).withMessageContaining("is over");
+    }
+
+    @Test
+    void saysOnceThatTheDiskIsTooSmallForTheStore() {
+        try (LogLines lines = new LogLines(IncomingSnapshots.class.getName())) {
+            failFirstChunk(1L << 60, new IOException("No space left on device"));
+            failFirstChunk(1L << 60, new IOException("No space left on device"));
+
+            assertThat(lines.all())
+                    .singleElement()
+                    .asString()
+                    .contains("No space left on device", folder().toString(), "make room");
+        }
+    }
+
+    @Test
+    void logsEachOtherFailureUnlessTheReplicaIsStillOpening() {
+        try (LogLines lines = new LogLines(IncomingSnapshots.class.getName())) {
+            failFirstChunk(1L << 60, new ServerNotReadyException("current state is NEW"));
+            failFirstChunk(1, new IOException("Input/output error"));
+            failFirstChunk(1, new IOException("Input/output error"));
+
+            assertThat(lines.all()).hasSize(2).noneMatch(line -> line.contains("make room"));
+        }
+    }
+
+    private void failFirstChunk(long totalBytes, IOException failure) {
+        offer(LEADER, "next", STAMP);
+        InstallSnapshotRequestProto request = InstallSnapshotRequestProto.newBuilder()
+                .setSnapshotChunk(
+                        SnapshotChunkProto.newBuilder().setRequestId("next").setTotalSize(totalBytes))
+                .build();
+        assertThatIOException()
+                .isThrownBy(() -> incoming.take(folder(), request, _ -> {
+                    throw failure;
+                }))
+                .isSameAs(failure);
     }
 }
