@@ -16,7 +16,7 @@ final class Forgotten {
     private final SequencedMap<NodeId, PeerFact> facts = new LinkedHashMap<>();
 
     void add(PeerFact last) {
-        facts.putLast(last.id(), Prober.brief(last));
+        facts.putLast(last.id(), last.brief());
         if (facts.size() > MAX_FACTS) {
             facts.pollFirstEntry();
         }

@@ -100,12 +100,12 @@ public final class GossipEngine {
                 case GossipEvent.SeedsResolved seeds -> contactSeeds(seeds.addresses(), nowNanos);
                 case GossipEvent.Describe describe -> describe(describe.bytes());
                 case GossipEvent.SuspectHint hint ->
-                    table.find(hint.id()).filter(peer -> peer.status().isLive()).ifPresent(peer -> {
+                    table.findLive(hint.id()).ifPresent(peer -> {
                         watches.crashEvidence(peer.start(), nowNanos);
                         prober.probe(peer, nowNanos);
                     });
                 case GossipEvent.ProcessDied died ->
-                    table.find(died.id()).filter(peer -> peer.status().isLive()).ifPresent(peer -> {
+                    table.findLive(died.id()).ifPresent(peer -> {
                         watches.refused(peer.start(), nowNanos);
                         table.suspectDead(peer.start(), nowNanos);
                         prober.probe(peer, nowNanos);
@@ -260,7 +260,7 @@ public final class GossipEngine {
         outbox.report(new PeerChange.SelfChanged(self.fact(), status == MemberState.LEFT ? "leaves" : "stops"));
         for (int time = 0; time < FAREWELLS; time++) {
             for (PeerFact peer : table.live()) {
-                outbox.send(peer.address(), new GossipMessage.News(List.of()), List.of(Prober.brief(self.fact())));
+                outbox.tell(peer.address(), List.of(self.fact().brief()));
             }
         }
         ended = true;
@@ -408,9 +408,7 @@ public final class GossipEngine {
             if (fact.id().equals(self.id())) {
                 toldOfSelf(fact, teller, datagram.from(), nowNanos);
             } else {
-                table.objection(fact, teller)
-                        .ifPresent(
-                                last -> outbox.send(datagram.from(), new GossipMessage.News(List.of()), List.of(last)));
+                table.objection(fact, teller).ifPresent(last -> outbox.tell(datagram.from(), List.of(last)));
                 boolean wasAlive = isAlive(fact.id());
                 table.merge(fact, teller, nowNanos);
                 if (wasAlive && !isAlive(fact.id())) {

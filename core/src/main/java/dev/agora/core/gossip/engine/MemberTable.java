@@ -56,6 +56,11 @@ final class MemberTable {
         return Optional.ofNullable(peers.get(id)).map(Peer::fact);
     }
 
+    /** Empty unless the peer is alive or suspected. */
+    Optional<PeerFact> findLive(NodeId id) {
+        return find(id).filter(fact -> fact.status().isLive());
+    }
+
     /** Peers that are alive or suspected. */
     List<PeerFact> live() {
         return summary().live();
@@ -132,7 +137,7 @@ final class MemberTable {
         }
         return Optional.ofNullable(peers.get(claim.id()))
                 .filter(Peer::isDeparted)
-                .map(peer -> Prober.brief(peer.fact()))
+                .map(peer -> peer.fact().brief())
                 .or(() -> forgotten.find(claim.id()))
                 .filter(last -> last.overrules(claim))
                 .map(last -> {

@@ -14,6 +14,11 @@ final class Outbox {
         sends.add(new Effects.Send(to, new Packet(message, facts)));
     }
 
+    /** Sends facts, and asks for none in return. */
+    void tell(HostPort to, List<PeerFact> facts) {
+        send(to, new GossipMessage.News(List.of()), facts);
+    }
+
     void report(PeerChange change) {
         changes.add(change);
     }

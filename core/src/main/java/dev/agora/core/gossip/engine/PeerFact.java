@@ -29,6 +29,11 @@ public record PeerFact(
         return new PeerFact(start, address, incarnation, status, accuser, changed);
     }
 
+    /** The same without its description. */
+    PeerFact brief() {
+        return withDescription(Description.NONE);
+    }
+
     /** Whether this fact of a node that is not live holds against {@code claim}, which says that the node lives. */
     boolean overrules(PeerFact claim) {
         return isOfSameStart(claim)

@@ -64,7 +64,7 @@ final class Prober {
         watches.doubted().forEach(doubted -> table.find(doubted.id()).ifPresent(peer -> probe(peer, nowNanos)));
         nextInTurn(live).ifPresent(peer -> probe(peer, nowNanos));
         table.deadToProbe(random.fraction(), nowNanos)
-                .forEach(peer -> contact(peer.address(), List.of(brief(peer)), nowNanos));
+                .forEach(peer -> contact(peer.address(), List.of(peer.brief()), nowNanos));
     }
 
     /** Pings a member unless that was done less than half a heartbeat ago. */
@@ -77,7 +77,7 @@ final class Prober {
         if (underWay) {
             return;
         }
-        List<PeerFact> accusation = peer.status() == MemberState.ALIVE ? List.of() : List.of(brief(peer));
+        List<PeerFact> accusation = peer.status() == MemberState.ALIVE ? List.of() : List.of(peer.brief());
         long nonce = ping(peer.address(), accusation);
         long direct = watches.patienceNanos(config.directNanos());
         long whole = Math.max(config.probeNanos(), 2 * direct);
@@ -89,7 +89,7 @@ final class Prober {
     /** Pings a peer that others began to suspect, so that this node's own finding confirms the suspicion or ends it. A few nodes are enough. */
     void lookOnceMore(NodeId suspected, long nowNanos) {
         if (random.below(table.live().size() + 1) < 2 * config.helpers()) {
-            table.find(suspected).filter(peer -> peer.status().isLive()).ifPresent(peer -> probe(peer, nowNanos));
+            table.findLive(suspected).ifPresent(peer -> probe(peer, nowNanos));
         }
     }
 
@@ -193,7 +193,7 @@ final class Prober {
         for (int i = 0; i < others; i++) {
             told.add(candidates.remove(random.below(candidates.size())).address());
         }
-        told.forEach(address -> outbox.send(address, new GossipMessage.News(List.of()), piggyback(urgent)));
+        told.forEach(address -> outbox.tell(address, piggyback(urgent)));
     }
 
     /** Facts that fit a packet beside its message. */
@@ -205,11 +205,6 @@ final class Prober {
         }
         facts.addAll(rumours.take(budget));
         return facts;
-    }
-
-    /** The fact without its description. */
-    static PeerFact brief(PeerFact fact) {
-        return fact.withDescription(Description.NONE);
     }
 
     private void expired(long nonce, Outgoing sent, long nowNanos) {
@@ -276,9 +271,7 @@ final class Prober {
                 turn.add(turn.isEmpty() ? 0 : random.below(turn.size() + 1), peer.id());
             }
         }
-        return turn.isEmpty()
-                ? Optional.empty()
-                : table.find(turn.removeLast()).filter(peer -> peer.status().isLive());
+        return turn.isEmpty() ? Optional.empty() : table.findLive(turn.removeLast());
     }
 
     private long ping(HostPort address, List<PeerFact> first) {

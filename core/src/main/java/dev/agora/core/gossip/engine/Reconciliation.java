@@ -109,7 +109,7 @@ final class Reconciliation {
         Collections.rotate(left, left.isEmpty() ? 0 : random.below(left.size()));
         int most = Math.max(1, pagesLeft / 2);
         for (int page = 0; page < most && !left.isEmpty(); page++) {
-            outbox.send(to, new GossipMessage.News(List.of()), takePage(left));
+            outbox.tell(to, takePage(left));
             pagesLeft--;
         }
     }

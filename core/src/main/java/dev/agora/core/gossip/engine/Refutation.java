@@ -118,7 +118,7 @@ final class Refutation {
         PeerFact own = parts.self().fact();
         parts.rumours().spreadUrgently(own, parts.table().size());
         for (int copy = 0; copy < (refuted.isConviction ? 1 : BURST); copy++) {
-            outbox.send(refuted.address, new GossipMessage.News(List.of()), List.of(Prober.brief(own)));
+            outbox.tell(refuted.address, List.of(own.brief()));
         }
         outbox.report(new PeerChange.SelfChanged(
                 own,

@@ -27,7 +27,7 @@ final class Rumours {
     void spread(PeerFact fact, boolean withDescription, int members) {
         Rumour before = pending.get(fact.id());
         boolean describes = withDescription || (before != null && before.describes);
-        PeerFact told = describes ? fact : fact.withDescription(Description.NONE);
+        PeerFact told = describes ? fact : fact.brief();
         put(new Rumour(told, describes, GossipCodec.factBytes(told), repeats(members)));
     }
 
@@ -35,7 +35,7 @@ final class Rumours {
     void spreadUrgently(PeerFact fact, int members) {
         spread(fact, false, members);
         if (urgent.size() < MAX_URGENT) {
-            urgent.put(fact.id(), fact.withDescription(Description.NONE));
+            urgent.put(fact.id(), fact.brief());
         }
     }
 
