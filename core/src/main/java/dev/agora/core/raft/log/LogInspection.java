@@ -1,6 +1,8 @@
 package dev.agora.core.raft.log;
 
+import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.formation.Founder;
+import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.DurableFiles;
@@ -65,6 +67,11 @@ public final class LogInspection {
             TermIndex last, List<Founder> voters, Optional<String> damage, Optional<Tail> tail, List<Path> stale) {
         Finding withVoters(List<Founder> others) {
             return new Finding(last, others, damage, tail, stale);
+        }
+
+        /** A log that was never written to names no voters: those of the founding are meant. */
+        List<Founder> votersOrFounders(Identity identity) {
+            return voters.isEmpty() ? identity.founding().map(Founding::members).orElse(List.of()) : voters;
         }
 
         long lastIndex() {

@@ -1,8 +1,6 @@
 package dev.agora.core.raft.log;
 
 import dev.agora.core.raft.directory.Identity;
-import dev.agora.core.raft.formation.Founder;
-import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.WallClock;
 import java.io.IOException;
@@ -10,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -108,11 +105,9 @@ public final class RaftMeta {
     /** The term to go on in: one without votes when the node may have voted, else the log's, which no leader is behind. */
     private static long nextTerm(Path group, Identity identity, WallClock clock) throws IOException {
         LogInspection.Finding found = LogInspection.of(group);
-        List<Founder> voters = found.voters().isEmpty()
-                ? identity.founding().map(Founding::members).orElse(List.of())
-                : found.voters();
         // A replica with entries votes even when they do not name it as a voter (ADR 111).
-        boolean mayHaveVoted = found.lastIndex() > 0 || voters.contains(identity.founder());
+        boolean mayHaveVoted =
+                found.lastIndex() > 0 || found.votersOrFounders(identity).contains(identity.founder());
         long last = Math.max(0, found.last().getTerm());
         return mayHaveVoted ? Math.max(clock.millis(), last + TERMS_AHEAD) : last;
     }

@@ -6,7 +6,6 @@ import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.formation.Founder;
-import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.runtime.PosixProcess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +51,7 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
         boolean isMarkLater = !marked.isEmpty()
                 && (lacksVoters
                         || finding.lastIndex() < mark.orElseThrow().marked().index());
-        List<Founder> voters = isMarkLater ? marked : votersOrFounders(finding, identity);
+        List<Founder> voters = isMarkLater ? marked : finding.votersOrFounders(identity);
         return Optional.of(new ReplicaCheck(finding.withVoters(voters), doubt));
     }
 
@@ -83,11 +82,5 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
         }
         // The mark lags, so what cannot be read behind it may have been acknowledged.
         return finding.damage().filter(_ -> finding.tail().isEmpty());
-    }
-
-    /** A log that was never written to names no voters: those of the founding are meant. */
-    private static List<Founder> votersOrFounders(LogInspection.Finding finding, Identity identity) {
-        List<Founder> founders = identity.founding().map(Founding::members).orElse(List.of());
-        return finding.voters().isEmpty() ? founders : finding.voters();
     }
 }
