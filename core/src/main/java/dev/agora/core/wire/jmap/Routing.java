@@ -198,8 +198,9 @@ final class Routing {
             ObjectNode request = Json.object().put(TOKEN, token);
             return relayed(call(holder, FETCH, request.set(REPEATED, repeated), LONG), roomOfFetches());
         } catch (IOException unanswered) {
+            // Only writes are held. A library that repeats one after 503 could send a mail twice.
             return Answer.of(RequestError.http(
-                    503,
+                    504,
                     "node " + holder + " holds the request and did not answer, so it may have been carried out: "
                             + unanswered.getMessage()));
         }

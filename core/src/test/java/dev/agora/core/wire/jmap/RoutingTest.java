@@ -130,7 +130,7 @@ final class RoutingTest {
         assertThat(fetch(to(place.replaceAll("continue/.*", "continue/x"))).statusCode())
                 .isEqualTo(404);
         assertThat(fetch(to(place.replace("continue/" + LEADER, "continue/9"))).statusCode())
-                .isEqualTo(503);
+                .isEqualTo(504);
     }
 
     @Test
