@@ -29,7 +29,7 @@ final class CertificateCommand extends CommandGroup {
             name = "add",
             description =
                     "Stores a certificate for all nodes, in place of those whose names it has too; they show it at once."
-                            + " A node with tls.cert-path goes on to show its own files while they are newer.")
+                            + " A node with tls.cert-path shows its own files while they are newer, unless only they are self-signed.")
     void add(
             @Mixin NodeOptions node,
             @Option(
