@@ -13,6 +13,9 @@ import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -137,9 +140,9 @@ final class NatsDialler implements Dialler {
         }
     }
 
-    private Options options(Attempt attempt) {
+    private Options options(Attempt attempt) throws UnknownHostException {
         Options.Builder options = Options.builder()
-                .server("nats://" + attempt.address())
+                .servers(numeric(attempt.address()))
                 .connectionName("agora-node-" + context.nodeId())
                 .connectionTimeout(settings.timeouts().connection())
                 // Each link is probed and dialled anew here: the client's own reconnect loses payloads without saying
@@ -162,5 +165,18 @@ final class NatsDialler implements Dialler {
         settings.tls().ifPresent(options::sslContext);
         settings.login().told().accept(options);
         return options.build();
+    }
+
+    /**
+     * The URLs of a server's numeric addresses. The client cannot be given the name: it refuses one with an underscore, as containers have them. Like the
+     * client, this takes IPv6 only where the name has nothing else.
+     */
+    private static String[] numeric(ServerAddress server) throws UnknownHostException {
+        List<InetAddress> all = List.of(InetAddress.getAllByName(server.host()));
+        boolean hasIpv4 = all.stream().anyMatch(Inet4Address.class::isInstance);
+        return all.stream()
+                .filter(each -> !hasIpv4 || each instanceof Inet4Address)
+                .map(each -> "nats://" + new ServerAddress(each.getHostAddress(), server.port()))
+                .toArray(String[]::new);
     }
 }
