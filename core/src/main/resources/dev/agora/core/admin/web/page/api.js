@@ -30,7 +30,8 @@ async function ask(path, method, body, signal) {
     throw new Unknown(SILENT);
   }
   if (response.status === 401) throw new SignedOut(answer.detail);
-  if (!response.ok) throw new Error(answer.detail);
+  // A refusal of the node has a detail. JSON without one is from a proxy, which does not know what the node has done.
+  if (!response.ok) throw answer.detail ? new Error(answer.detail) : new Unknown(SILENT);
   return answer;
 }
 
