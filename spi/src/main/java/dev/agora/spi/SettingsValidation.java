@@ -74,7 +74,7 @@ final class SettingsValidation {
         return spec.choices().stream()
                 .filter(value.strip()::equalsIgnoreCase)
                 .findFirst()
-                .or(() -> refuse(spec, value, false, "one of " + String.join(", ", spec.choices())));
+                .or(() -> refuse(spec, value, "one of " + String.join(", ", spec.choices())));
     }
 
     private boolean areAddresses(PropertySpec spec, String value) {
@@ -110,26 +110,22 @@ final class SettingsValidation {
                         .filter(_ -> areAddresses(spec, value));
             case LIST -> within(spec, value, CoordinatorSettings.split(value).size(), value);
             case FLAG -> flag(spec, value);
-            case NUMBER ->
-                number(value.strip())
-                        .flatMap(number -> within(spec, value, number, Long.toString(number)))
-                        .or(() -> refuse(spec, value, number(value.strip()).isPresent(), "a whole number"));
-            case DURATION ->
-                millis(value)
-                        .flatMap(millis -> within(spec, value, millis, Long.toString(millis)))
-                        .or(() -> refuse(
-                                spec,
-                                value,
-                                millis(value).isPresent(),
-                                "milliseconds or a duration such as 500ms, 5s, 1h"));
+            case NUMBER -> measured(spec, value, number(value.strip()), "a whole number");
+            case DURATION -> measured(spec, value, millis(value), "milliseconds or a duration such as 500ms, 5s, 1h");
         };
+    }
+
+    private Optional<String> measured(PropertySpec spec, String value, Optional<Long> read, String expected) {
+        return read.isEmpty()
+                ? refuse(spec, value, expected)
+                : within(spec, value, read.get(), read.get().toString());
     }
 
     private Optional<String> flag(PropertySpec spec, String value) {
         String normal = value.strip().toLowerCase(Locale.ROOT);
         return normal.equals("true") || normal.equals("false")
                 ? Optional.of(normal)
-                : refuse(spec, value, false, "true or false");
+                : refuse(spec, value, "true or false");
     }
 
     private Optional<String> within(PropertySpec spec, String value, long measure, String normal) {
@@ -144,11 +140,9 @@ final class SettingsValidation {
         return Optional.empty();
     }
 
-    /** Notes that a value has the wrong type, unless it was {@code understood} and refused for another reason before. */
-    private Optional<String> refuse(PropertySpec spec, String value, boolean understood, String expected) {
-        if (!understood) {
-            problems.add("property '" + spec.key() + "' must be " + expected + ", was " + shown(spec, value));
-        }
+    /** Notes that a value has the wrong type. */
+    private Optional<String> refuse(PropertySpec spec, String value, String expected) {
+        problems.add("property '" + spec.key() + "' must be " + expected + ", was " + shown(spec, value));
         return Optional.empty();
     }
 
