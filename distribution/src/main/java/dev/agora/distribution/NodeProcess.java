@@ -151,11 +151,7 @@ public final class NodeProcess {
 
     /** Sends a signal to the process, such as {@code STOP}. */
     public void signal(String name) throws IOException {
-        Process running = process;
-        if (running == null) {
-            throw new IllegalStateException("node " + id + " was not started, so it takes no signal " + name);
-        }
-        Tool.run("kill", "-" + name, Long.toString(running.pid()));
+        Tool.run("kill", "-" + name, Long.toString(pid()));
     }
 
     /** What the node says of the cluster; empty while it does not answer. */
