@@ -33,7 +33,7 @@ record KafkaErrors(KafkaSettings settings) {
         }
         CoordinatorException told =
                 told("tried " + tried + " with the brokers " + settings.brokerNames() + ": ", cause);
-        return new CoordinatorException(told.kind(), told.code(), String.valueOf(told.getMessage()), cause);
+        return new CoordinatorException(told.kind(), told.code(), told.getMessage(), cause);
     }
 
     private CoordinatorException told(String head, Throwable cause) {

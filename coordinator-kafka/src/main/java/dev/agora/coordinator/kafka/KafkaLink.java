@@ -147,7 +147,7 @@ final class KafkaLink implements Link {
         CoordinatorException refusal = refused;
         return refusal == null || System.nanoTime() - refusedNanos > REFUSAL_NANOS
                 ? topic.trouble().orElse("")
-                : String.valueOf(refusal.getMessage());
+                : refusal.getMessage();
     }
 
     @Override

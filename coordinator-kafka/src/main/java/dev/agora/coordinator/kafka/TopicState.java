@@ -29,6 +29,6 @@ record TopicState(
 
     /** What the health shall say about the topic; nothing of a difference, as it works like any other. */
     Optional<String> trouble() {
-        return unfit.map(failure -> String.valueOf(failure.getMessage())).or(() -> limit);
+        return unfit.map(CoordinatorException::getMessage).or(() -> limit);
     }
 }

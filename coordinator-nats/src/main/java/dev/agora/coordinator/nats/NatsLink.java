@@ -118,7 +118,7 @@ final class NatsLink implements Link {
         if (attempt.publishRefused() == null && System.nanoTime() - openedNanos > lifeNanos) {
             throw complaint;
         }
-        return String.valueOf(complaint.getMessage());
+        return complaint.getMessage();
     }
 
     @Override

@@ -102,7 +102,7 @@ final class RedisLink implements Link {
         try {
             return Stream.of(
                             mayAsk ? dialler.finder().look(server, publishing) : "",
-                            refused == null ? "" : String.valueOf(refused.getMessage()))
+                            refused == null ? "" : refused.getMessage())
                     .filter(trouble -> !trouble.isEmpty())
                     .collect(Collectors.joining("; "));
         } catch (RedisException e) {

@@ -310,7 +310,7 @@ public final class LinkedCoordinator implements Coordinator {
             failedDials.incrementAndGet();
         }
         CoordinatorException told = failure instanceof CoordinatorException known ? known : fault(failure);
-        String reason = String.valueOf(told.getMessage());
+        String reason = told.getMessage();
         lost = reason;
         gaveUp = told.kind() == Kind.PERMANENT;
         window.shut(new CoordinatorException(

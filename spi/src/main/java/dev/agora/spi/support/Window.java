@@ -207,6 +207,6 @@ public final class Window {
 
     /** The same with the publisher's stack. */
     private static CoordinatorException again(CoordinatorException why) {
-        return new CoordinatorException(why.kind(), why.code(), String.valueOf(why.getMessage()));
+        return new CoordinatorException(why.kind(), why.code(), why.getMessage());
     }
 }
