@@ -111,7 +111,7 @@ final class RedisErrors {
                 .map(answer -> config(
                         "NO_RIGHT",
                         "Redis denies the topic " + topic + ": " + answer + "; give this user the rights +publish"
-                                + " +subscribe +unsubscribe +ping +hello &" + topic));
+                                + " +subscribe +unsubscribe +ping +hello +multi +discard &" + topic));
     }
 
     /** What the server itself answered, without the arguments that it quotes: the password is among those of HELLO. */
