@@ -129,7 +129,7 @@ function open() {
   }
   round += 1;
   data = undefined;
-  problem = '';
+  if (isIn()) problem = ''; // Otherwise it tells why nobody is signed in.
   outcome = undefined;
   document.title = `${page.name} · Agora`;
   if (isIn()) refresh();
