@@ -110,19 +110,13 @@ final class TopicSetup {
                 asked.replicationFactor() == 0 ? Optional.empty() : Optional.of(asked.replicationFactor());
         String retention = Long.toString(asked.retention().toMillis());
         NewTopic created = new NewTopic(topic, Optional.of(asked.partitions()), copies)
-                .configs(Map.of(
-                        // So the limit counts unpacked bytes: a small record could otherwise fill the heaps of all
-                        // nodes.
-                        "compression.type",
-                        "uncompressed",
-                        "cleanup.policy",
-                        "delete",
-                        "retention.ms",
-                        retention,
-                        "segment.ms",
-                        retention,
-                        "max.message.bytes",
-                        Integer.toString(4 * Payload.MAX_BYTES)));
+                .configs(Map.ofEntries(
+                        // The limit then counts unpacked bytes: a small record could fill the heaps of all nodes.
+                        Map.entry("compression.type", "uncompressed"),
+                        Map.entry("cleanup.policy", "delete"),
+                        Map.entry("retention.ms", retention),
+                        Map.entry("segment.ms", retention),
+                        Map.entry("max.message.bytes", Integer.toString(4 * Payload.MAX_BYTES))));
         try {
             admin.createTopics(List.of(created)).all().get();
             LOG.info("topic {} created: partitions {}, retention {} ms", topic, asked.partitions(), retention);

@@ -1,7 +1,6 @@
 package dev.agora.coordinator.redis;
 
 import dev.agora.spi.CoordinatorException;
-import dev.agora.spi.CoordinatorException.Kind;
 import io.lettuce.core.api.StatefulConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +25,7 @@ final class ConnectionLimit {
             RedisServer server, Supplier<CompletionStage<C>> open) {
         held.removeIf(ConnectionLimit::isOver);
         if (held.size() >= most) {
-            throw new CoordinatorException(
-                    Kind.TRANSIENT,
+            throw CoordinatorException.passing(
                     "CONNECTIONS_IN_USE",
                     "Redis at " + server.shown() + " was not connected, as this node holds or is opening " + most
                             + " connections, as many as poolMaxConnections allows; tried again when one of them has ended."
