@@ -6,7 +6,9 @@ import dev.agora.distribution.ProcessCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -14,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.DoubleBinaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +30,7 @@ final class IdlersWhileNodesRestart implements Row {
     private static final int PER_SECOND = 50;
     private static final int BYTES = 2 * 1024;
     private static final int RESTARTS = 6;
+    private static final int SAMPLES = 6;
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(5);
     private static final double MEGABYTE = 1e6;
@@ -75,7 +79,7 @@ final class IdlersWhileNodesRestart implements Row {
         return figures(stage, told, memory);
     }
 
-    /** Restarts one node after another while mail comes in; returns the memory of the largest node before each restart and at the end. */
+    /** Restarts one node after another while mail comes in; returns the memory of the largest node in each part between restarts. */
     private List<Memory> harm(Stage stage, ProcessCluster cluster, List<Door> doors, List<Idler> idlers, Times told)
             throws Exception {
         List<Memory> memory = new ArrayList<>();
@@ -87,8 +91,7 @@ final class IdlersWhileNodesRestart implements Row {
             }
             try {
                 for (int part = 0; part <= RESTARTS; part++) {
-                    watch(stage, idlers, told);
-                    memory.add(memory(cluster.nodes()));
+                    memory.add(watchWithMemory(stage, cluster.nodes(), idlers, told));
                     if (part < RESTARTS) {
                         NodeProcess node = cluster.nodes().get(part % NODES);
                         node.stop();
@@ -179,7 +182,7 @@ final class IdlersWhileNodesRestart implements Row {
 
     /** Takes the time, again and again, until all sessions of an account know what was acknowledged. */
     private void watch(Stage stage, List<Idler> idlers, Times told) throws InterruptedException {
-        Duration part = stage.scale().soak().dividedBy(RESTARTS + 1);
+        Duration part = stage.scale().soak().dividedBy((RESTARTS + 1) * SAMPLES);
         long begun = ticker.nanos();
         for (int look = 0; ticker.nanos() - begun < part.toNanos(); look++) {
             told.add(awaitTold(stage, idlers, look % ACCOUNTS));
@@ -203,18 +206,31 @@ final class IdlersWhileNodesRestart implements Row {
         return ticker.nanos() - begun;
     }
 
-    /** Megabytes of the largest node. */
-    private record Memory(double living, double all) {}
+    /** Watches until the next restart. Buffers of the index and the log fill and empty meanwhile, so each node counts with its least sample. */
+    private Memory watchWithMemory(Stage stage, List<NodeProcess> nodes, List<Idler> idlers, Times told)
+            throws IOException, InterruptedException {
+        Map<NodeProcess, Memory> least = new HashMap<>();
+        for (int sample = 0; sample < SAMPLES; sample++) {
+            watch(stage, idlers, told);
+            for (NodeProcess node : nodes) {
+                least.merge(node, Memory.of(node), (one, other) -> one.with(other, Math::min));
+            }
+        }
+        return least.values().stream()
+                .reduce((one, other) -> one.with(other, Math::max))
+                .orElseThrow();
+    }
 
-    private static Memory memory(List<NodeProcess> nodes) throws IOException {
-        long mostLiving = 0;
-        long most = 0;
-        for (NodeProcess node : nodes) {
+    /** In megabytes. */
+    private record Memory(double living, double all) {
+        static Memory of(NodeProcess node) throws IOException {
             JavaMemory memory = new JavaMemory(node.pid());
             long living = memory.living();
-            mostLiving = Math.max(mostLiving, living);
-            most = Math.max(most, living + memory.outsideOfHeap());
+            return new Memory(living / MEGABYTE, (living + memory.outsideOfHeap()) / MEGABYTE);
         }
-        return new Memory(mostLiving / MEGABYTE, most / MEGABYTE);
+
+        Memory with(Memory other, DoubleBinaryOperator choice) {
+            return new Memory(choice.applyAsDouble(living, other.living), choice.applyAsDouble(all, other.all));
+        }
     }
 }
