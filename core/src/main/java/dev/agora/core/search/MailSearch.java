@@ -6,6 +6,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Lane;
@@ -14,6 +15,7 @@ import dev.agora.core.runtime.SoleTask;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.UnavailableException;
+import dev.agora.core.runtime.UncaughtFailures;
 import dev.agora.core.store.ChangeListener;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
@@ -30,7 +32,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -101,6 +102,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
 
     private final Repeats failures = new Repeats(Duration.ofHours(1));
     private final Quarantine quarantine;
+    private final LongTexts longTexts;
     private final UnreadMail unread;
     private final IndexErasure erasure;
     private final Lane checks = new Lane("search-check");
@@ -121,7 +123,8 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         this.folder = folder;
         this.store = store;
         this.source = source;
-        this.quarantine = new Quarantine(folder, store);
+        this.quarantine = new Quarantine(folder);
+        this.longTexts = new LongTexts(store, quarantine, lane);
         this.unread = new UnreadMail(store, source, quarantine, lane, searched::remove);
         this.erasure = new IndexErasure(folder, store, lane, this::open, this::forget);
         var _ = lane.after(start, erasure::resume);
@@ -209,7 +212,13 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             WordIndex open = open();
             if (wanted.isAfter(complete.getOrDefault(account, Position.NONE))
                     && !readPortion(open, account, () -> false).isLast()) {
-                lane.execute(() -> bring(account, wanted, ready));
+                var _ = longTexts
+                        .end(account)
+                        .thenRun(() -> lane.execute(() -> bring(account, wanted, ready)))
+                        .exceptionally(failed -> {
+                            ready.completeExceptionally(failed);
+                            return null;
+                        });
                 return;
             }
             open.show();
@@ -224,6 +233,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private Portion readPortion(WordIndex open, AccountId account, BooleanSupplier mustPause) throws IOException {
         long begun = ticker.nanos();
         Position from = open.position(account);
+        if (longTexts.isUnderWay(account)) {
+            return Portion.paused(from);
+        }
         Position known = complete.getOrDefault(account, Position.NONE);
         Portion portion = store.read(reads -> Portion.of(
                 reads,
@@ -238,14 +250,11 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 continue;
             }
             if (mustPause.getAsBoolean() || Thread.currentThread().isInterrupted()) {
-                return new Portion(from, false, Set.of(), List.of());
+                return Portion.paused(from);
             }
-            Optional<MessageBytes> bytes = source.read(email);
-            if (bytes.isPresent()) {
-                quarantine.put(open, account, email, bytes.get());
-            } else {
-                open.put(account, email.id(), email.content().received(), Optional.empty());
-                log.warn("message {} of account {} is not searched until its bytes are here", email.id(), account);
+            put(open, account, email);
+            if (longTexts.isUnderWay(account)) {
+                return Portion.paused(from);
             }
             if (isOverdue(begun) && !email.equals(portion.added().getLast())) {
                 portion = portion.endingWith(email);
@@ -261,6 +270,22 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         return portion;
     }
 
+    /** Puts a message in, or begins to if it is long. */
+    private void put(WordIndex open, AccountId account, StoredEmail email) throws IOException {
+        Optional<MessageBytes> bytes = source.read(email);
+        if (bytes.isEmpty()) {
+            open.put(account, email.id(), email.content().received(), Optional.empty());
+            log.warn("message {} of account {} is not searched until its bytes are here", email.id(), account);
+            return;
+        }
+        UnparsedMail mail = UnparsedMail.of(store, account, email, bytes.get());
+        if (mail.isLong()) {
+            longTexts.begin(open, mail);
+        } else {
+            quarantine.put(open, mail, mail::text);
+        }
+    }
+
     private boolean isOverdue(long begunNanos) {
         return ticker.nanos() - begunNanos > LONGEST_PORTION.toNanos();
     }
@@ -269,26 +294,40 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private void follow() {
         long applied = store.appliedIndex();
         long begun = ticker.nanos();
-        Duration rest = REST;
+        CompletableFuture<Duration> rest;
         try {
-            if (!isShortOfSpace.getAsBoolean() && readSome()) {
-                boolean isBusy = store.appliedIndex() != applied;
-                rest = isBusy ? restAfter(Duration.ofNanos(ticker.nanos() - begun)) : Duration.ZERO;
-            }
-        } catch (StoreClosedException | ThreadInterruptedException stopping) {
-            log.debug("the search index stays behind: {}", stopping.getMessage());
-        } catch (IOException
-                | UncheckedIOException
-                | UnavailableException
-                | AlreadyClosedException
-                | InternalError failed) {
-            // An InternalError is a bad sector of a mapped file.
-            log.warn("the search index stays behind: {}", failed.toString());
-            isBegun = false;
-            rest = failures.next() > 0 ? REST : REST_AFTER_FAILURES;
-        } finally {
-            var _ = lane.after(rest, this::follow);
+            rest = !isShortOfSpace.getAsBoolean() && readSome()
+                    ? longTexts.end().thenApply(_ -> restSince(begun, applied))
+                    : CompletableFuture.completedFuture(REST);
+        } catch (IOException | RuntimeException | Error failed) {
+            rest = CompletableFuture.failedFuture(failed);
         }
+        var _ = rest.exceptionally(this::restAfterFailure).thenAccept(time -> lane.after(time, this::follow));
+    }
+
+    private Duration restSince(long begunNanos, long appliedThen) {
+        boolean isBusy = store.appliedIndex() != appliedThen;
+        return isBusy ? restAfter(Duration.ofNanos(ticker.nanos() - begunNanos)) : Duration.ZERO;
+    }
+
+    private Duration restAfterFailure(Throwable thrown) {
+        Throwable failed = Causes.unwrapped(thrown);
+        switch (failed) {
+            case StoreClosedException _, ThreadInterruptedException _ ->
+                log.debug("the search index stays behind: {}", failed.getMessage());
+            // An InternalError is a bad sector of a mapped file.
+            case IOException _,
+                    UncheckedIOException _,
+                    UnavailableException _,
+                    AlreadyClosedException _,
+                    InternalError _ -> {
+                log.warn("the search index stays behind: {}", failed.toString());
+                isBegun = false;
+                return failures.next() > 0 ? REST : REST_AFTER_FAILURES;
+            }
+            default -> UncaughtFailures.report("search", failed);
+        }
+        return REST;
     }
 
     private static Duration restAfter(Duration portion) {
@@ -431,6 +470,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         checks.close();
         unread.close();
         lane.close();
+        longTexts.close();
         WordIndex open = index;
         index = null;
         if (open != null) {

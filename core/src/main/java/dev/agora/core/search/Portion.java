@@ -5,9 +5,11 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.Store;
 import dev.agora.core.store.row.StoredChange;
 import dev.agora.core.store.row.StoredEmail;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -50,6 +52,17 @@ record Portion(Position upTo, boolean isLast, Set<EmailId> gone, List<StoredEmai
         held.stream().map(StoredEmail::id).forEach(gone::remove);
         List<StoredChange> seen = isAll ? changes : wanted;
         return new Portion(seen.isEmpty() ? from : seen.getLast().at(), isAll && changes.size() < most, gone, held);
+    }
+
+    /** Nothing was read: the account is still at {@code from}, and has more. */
+    static Portion paused(Position from) {
+        return new Portion(from, false, Set.of(), List.of());
+    }
+
+    /** A message as it is now; empty when no mailbox holds it. */
+    static Optional<StoredEmail> held(Store store, AccountId account, EmailId id) {
+        return store.read(reads -> reads.messages(account).email(id))
+                .filter(email -> !email.mailboxes().isEmpty());
     }
 
     /** The same up to one of the added messages. */

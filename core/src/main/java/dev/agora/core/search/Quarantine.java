@@ -1,24 +1,20 @@
 package dev.agora.core.search;
 
-import dev.agora.core.mime.EncodedSummary;
-import dev.agora.core.mime.MessageBytes;
-import dev.agora.core.mime.MimePart;
-import dev.agora.core.model.AccountId;
-import dev.agora.core.store.Store;
 import dev.agora.core.store.row.StoredEmail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.lucene.util.IOSupplier;
 import org.apache.lucene.util.ThreadInterruptedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Indexes a message so that a bug in the reader of mail costs only that message's words. All replicas index all mail, and again after each start, so one
- * message could otherwise keep the cluster down. A file counts the attempts that did not end. Confined to the index's lane. See ADR 88.
+ * message could otherwise keep the cluster down. A file counts the attempts that did not end. Each method is confined to one lane. See ADR 88.
  */
 final class Quarantine {
     private static final Logger log = LoggerFactory.getLogger(Quarantine.class);
@@ -27,60 +23,68 @@ final class Quarantine {
     /** The node may have been killed for another reason once. */
     private static final int MOST_ATTEMPTS = 2;
 
-    /** For a smaller message the file would be much of the work. */
-    private static final int LEAST_OCTETS = 16 * 1024;
-
     private final Path folder;
-    private final Store store;
 
     /** Keeps its files in the folder of the index. */
-    Quarantine(Path folder, Store store) {
+    Quarantine(Path folder) {
         this.folder = folder;
-        this.store = store;
     }
 
-    /** Puts a message in; without words if it cannot be read, or the node has ended twice while it was. */
-    void put(WordIndex index, AccountId account, StoredEmail email, MessageBytes bytes) throws IOException {
-        if (bytes.size() < LEAST_OCTETS) {
-            read(index, account, email, bytes, Optional.empty());
-            return;
+    /** Puts a message in; without words if it cannot be read, or the node has ended twice while it was. On the lane of the index. */
+    void put(WordIndex index, UnparsedMail mail, Supplier<MessageText> text) throws IOException {
+        if (attempt("attempts-", index, mail, () -> write(index, mail, text.get()))
+                .isEmpty()) {
+            write(index, mail, NO_TEXT);
         }
-        Path attempts = folder.resolve("attempts-" + email.content().blob());
+    }
+
+    /** The text of a message, or no words in the same cases. On the lane of {@link LongTexts}, with files of its own: both lanes may have the same mail. */
+    MessageText read(WordIndex index, UnparsedMail mail) throws IOException {
+        return attempt("readings-", index, mail, mail::text).orElse(NO_TEXT);
+    }
+
+    private static MessageText write(WordIndex index, UnparsedMail mail, MessageText text) throws IOException {
+        StoredEmail email = mail.email();
+        index.put(mail.account(), email.id(), email.content().received(), Optional.of(text));
+        return text;
+    }
+
+    private Optional<MessageText> attempt(String kind, WordIndex index, UnparsedMail mail, IOSupplier<MessageText> step)
+            throws IOException {
+        if (mail.isSmall()) { // The file would be much of the work.
+            return caught(index, mail, step);
+        }
+        Path attempts = folder.resolve(kind + mail.email().content().blob());
         if (attempts.toFile().length() >= MOST_ATTEMPTS) {
             log.error(
                     "message {} of account {} is not searched: this node ended twice while it read it. Please report that; to try again, stop the node and remove {}",
-                    email.id(),
-                    account,
+                    mail.email().id(),
+                    mail.account(),
                     folder);
-            index.put(account, email.id(), email.content().received(), Optional.of(NO_TEXT));
-            return;
+            return Optional.empty();
         }
-        // With the parts from its summary, no attachment is read.
-        Optional<EncodedSummary> summary = store.read(reads -> reads.messages(account)
-                .summaries(List.of(email), StoredEmail::id, _ -> email.content().header())
-                .getFirst());
         try {
             Files.write(attempts, new byte[1], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-            read(index, account, email, bytes, summary);
+            return caught(index, mail, step);
         } finally {
             Files.deleteIfExists(attempts);
         }
     }
 
-    private static void read(
-            WordIndex index, AccountId account, StoredEmail email, MessageBytes bytes, Optional<EncodedSummary> summary)
+    private static Optional<MessageText> caught(WordIndex index, UnparsedMail mail, IOSupplier<MessageText> step)
             throws IOException {
         try {
-            MimePart message = summary.flatMap(EncodedSummary::structure)
-                    .map(parts -> new MimePart(bytes, parts))
-                    .orElseGet(() -> MimePart.of(bytes));
-            index.put(account, email.id(), email.content().received(), Optional.of(MessageText.of(message)));
+            return Optional.of(step.get());
         } catch (RuntimeException | StackOverflowError bug) {
             if (!index.isOpen() || bug instanceof ThreadInterruptedException) {
                 throw bug;
             }
-            log.error("message {} of account {} is not searched; please report this", email.id(), account, bug);
-            index.put(account, email.id(), email.content().received(), Optional.of(NO_TEXT));
+            log.error(
+                    "message {} of account {} is not searched; please report this",
+                    mail.email().id(),
+                    mail.account(),
+                    bug);
+            return Optional.empty();
         }
     }
 }

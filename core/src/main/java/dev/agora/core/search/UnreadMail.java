@@ -55,7 +55,8 @@ final class UnreadMail implements AutoCloseable {
         try {
             for (AccountId account : index.accounts()) {
                 for (EmailId email : index.unread(account)) {
-                    Optional<MessageBytes> bytes = held(account, email).flatMap(source::read);
+                    Optional<MessageBytes> bytes =
+                            Portion.held(store, account, email).flatMap(source::read);
                     if (bytes.isPresent()) {
                         CompletableFuture.runAsync(() -> put(index, account, email, bytes.get()), indexLane::execute)
                                 .get();
@@ -77,21 +78,17 @@ final class UnreadMail implements AutoCloseable {
 
     /** Asks the store again, because the message may have been deleted while its bytes were fetched. */
     private void put(WordIndex index, AccountId account, EmailId id, MessageBytes bytes) {
-        Optional<StoredEmail> email = held(account, id);
+        Optional<StoredEmail> email = Portion.held(store, account, id);
         if (email.isEmpty()) {
             return;
         }
         try {
-            quarantine.put(index, account, email.get(), bytes);
+            UnparsedMail mail = UnparsedMail.of(store, account, email.get(), bytes);
+            quarantine.put(index, mail, mail::text);
             indexed.accept(account);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-    }
-
-    private Optional<StoredEmail> held(AccountId account, EmailId id) {
-        return store.read(reads -> reads.messages(account).email(id))
-                .filter(email -> !email.mailboxes().isEmpty());
     }
 
     @Override
