@@ -7,11 +7,11 @@ import dev.agora.core.crypto.PlaneSealer;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.membership.CoordinatorState;
+import dev.agora.core.membership.FakeMembership;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
-import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.membership.SampleMembers;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.ClusterId;
@@ -40,7 +40,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +74,7 @@ final class BusNode implements AutoCloseable {
         this.bus = new ClusterBus(
                 settings,
                 sealer,
-                new View(),
+                membership(),
                 new Calls(),
                 new Sources(WallClock.system(), Ticker.system(), RandomSource.seeded(id)),
                 epochs);
@@ -121,12 +120,12 @@ final class BusNode implements AutoCloseable {
 
     /** What it tells the others of its coordinator. */
     CoordinatorState told() {
-        return new View().view().self().metadata().coordinator();
+        return membership().view().self().metadata().coordinator();
     }
 
     /** Tells the others which cluster it is of. */
     void belongTo(ClusterId own) {
-        new View().describe(metadata -> metadata.withCluster(own));
+        membership().describe(metadata -> metadata.withCluster(own));
     }
 
     /** How many events it heard. */
@@ -152,7 +151,7 @@ final class BusNode implements AutoCloseable {
         return new CoordinatorLoan(
                 id,
                 address,
-                CoordinatorLoan.peersOf(new View()),
+                CoordinatorLoan.peersOf(membership()),
                 Optional::empty,
                 () -> Instant.EPOCH,
                 bus.reporter(),
@@ -209,24 +208,12 @@ final class BusNode implements AutoCloseable {
     }
 
     /** The cluster as this node sees it: at once and completely. */
-    private final class View implements Membership {
-        @Override
-        public MembershipView view() {
-            List<Member> all = new ArrayList<>(cluster.members.values());
-            return new MembershipView(cluster.members.getOrDefault(id, member()), all);
-        }
-
-        @Override
-        public Registration listen(Consumer<MembershipEvent> listener) {
-            cluster.listeners.add(listener);
-            return () -> cluster.listeners.remove(listener);
-        }
-
-        @Override
-        public void describe(UnaryOperator<NodeMetadata> change) {
-            cluster.members.computeIfPresent(
-                    id, (self, seen) -> new Member(self, seen.boot(), seen.state(), change.apply(seen.metadata())));
-        }
+    private Membership membership() {
+        return new FakeMembership(
+                () -> new MembershipView(
+                        cluster.members.getOrDefault(id, member()), List.copyOf(cluster.members.values())),
+                cluster.listeners,
+                change -> FakeMembership.describe(cluster.members, id, change));
     }
 
     /** Node calls without a network. */

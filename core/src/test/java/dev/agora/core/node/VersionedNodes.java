@@ -6,10 +6,9 @@ import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.membership.ClusterClock;
+import dev.agora.core.membership.FakeMembership;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
-import dev.agora.core.membership.MembershipEvent;
-import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.DataId;
@@ -42,11 +41,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Nodes of one cluster in this process, each of a version that applies other log formats: all that replicates, without listeners and gossip. */
@@ -97,7 +93,7 @@ final class VersionedNodes implements AutoCloseable {
         var identity = directory.identity();
         NodeMetadata metadata = metadata(listen, kind, identity.cluster(), identity.data(), formats.highest());
         members.put(id, new Member(id, RANDOM.bootId(), MemberState.ALIVE, metadata));
-        View view = new View(id);
+        Membership view = FakeMembership.among(members, id);
         RaftNode raft = closing.add(
                 "raft",
                 RaftNode.start(
@@ -191,7 +187,7 @@ final class VersionedNodes implements AutoCloseable {
                 Optional::empty,
                 node.raft()::lag,
                 node.raft()::failure,
-                new View(node.id())::view,
+                FakeMembership.among(members, node.id())::view,
                 node.clock()::trouble,
                 Optional::empty,
                 List::of,
@@ -224,32 +220,5 @@ final class VersionedNodes implements AutoCloseable {
     @Override
     public void close() {
         List.copyOf(running.keySet()).forEach(this::stop);
-    }
-
-    /** What one node sees: all that ever ran, with what they said last. */
-    private final class View implements Membership {
-        private final NodeId self;
-
-        View(NodeId self) {
-            this.self = self;
-        }
-
-        @Override
-        public MembershipView view() {
-            return new MembershipView(
-                    Objects.requireNonNull(members.get(self)), List.copyOf(new TreeMap<>(members).values()));
-        }
-
-        @Override
-        public Registration listen(Consumer<MembershipEvent> listener) {
-            return () -> {};
-        }
-
-        @Override
-        public void describe(UnaryOperator<NodeMetadata> change) {
-            members.computeIfPresent(
-                    self,
-                    (node, member) -> new Member(node, member.boot(), member.state(), change.apply(member.metadata())));
-        }
     }
 }

@@ -3,16 +3,14 @@ package dev.agora.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.membership.FakeMembership;
 import dev.agora.core.membership.Member;
-import dev.agora.core.membership.Membership;
-import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.membership.SampleMembers;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
-import dev.agora.core.model.DataId;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
@@ -30,8 +28,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +40,13 @@ class ArrivalTest {
     private final ReadinessBoard board = new ReadinessBoard(nanos::get);
     private final Lane lane = new Lane("raft-1");
     private final Arrival arrival = new Arrival(
-            new Alone(ReplicaKind.VOTER), log, board, lane, nanos::get, ELECTION, new IncomingSnapshots(nanos::get));
+            FakeMembership.alone(first(ReplicaKind.VOTER)),
+            log,
+            board,
+            lane,
+            nanos::get,
+            ELECTION,
+            new IncomingSnapshots(nanos::get));
 
     @AfterEach
     void close() {
@@ -119,7 +121,13 @@ class ArrivalTest {
     void blamesNoElectionWhenAFrontEndGetsNoAnswer() {
         log.voters = List.of(new NodeId(1));
         Arrival frontEnd = new Arrival(
-                new Alone(ReplicaKind.NONE), log, board, lane, nanos::get, ELECTION, new IncomingSnapshots(nanos::get));
+                FakeMembership.alone(first(ReplicaKind.NONE)),
+                log,
+                board,
+                lane,
+                nanos::get,
+                ELECTION,
+                new IncomingSnapshots(nanos::get));
 
         assertThat(beat(frontEnd::member).isolation().orElseThrow())
                 .contains("no replica that knows a leader answers this front end in time; look at its links");
@@ -127,8 +135,8 @@ class ArrivalTest {
 
     @Test
     void namesAVoterThatCameBackAsAFrontEnd() {
-        Member self = new Alone(ReplicaKind.VOTER).view().self();
-        NodeMetadata none = new Alone(ReplicaKind.NONE).view().self().metadata();
+        Member self = first(ReplicaKind.VOTER);
+        NodeMetadata none = first(ReplicaKind.NONE).metadata();
         Member frontEnd = new Member(new NodeId(2), new BootId(2, 2), MemberState.ALIVE, none);
         MembershipView view = new MembershipView(self, List.of(self, frontEnd));
 
@@ -139,7 +147,7 @@ class ArrivalTest {
 
     @Test
     void blamesNoDiskWhenOneVoterIsEmptyAndAnotherDown() {
-        NodeMetadata empty = new Alone(ReplicaKind.VOTER).view().self().metadata();
+        NodeMetadata empty = first(ReplicaKind.VOTER).metadata();
         Member self =
                 new Member(new NodeId(1), new BootId(1, 1), MemberState.ALIVE, empty.withCluster(new ClusterId(1, 1)));
         Member wiped = new Member(new NodeId(2), new BootId(2, 2), MemberState.ALIVE, empty);
@@ -222,22 +230,8 @@ class ArrivalTest {
     }
 
     /** A node that sees only itself. */
-    private record Alone(ReplicaKind kind) implements Membership {
-        @Override
-        public MembershipView view() {
-            HostPort nowhere = new HostPort("127.0.0.1", 1);
-            NodeMetadata metadata =
-                    new NodeMetadata(nowhere, nowhere, kind, Optional.empty(), new DataId(1, 1), List.of(), "test", 1);
-            Member self = new Member(new NodeId(1), new BootId(1, 1), MemberState.ALIVE, metadata);
-            return new MembershipView(self, List.of(self));
-        }
-
-        @Override
-        public Registration listen(Consumer<MembershipEvent> listener) {
-            return () -> {};
-        }
-
-        @Override
-        public void describe(UnaryOperator<NodeMetadata> change) {}
+    private static Member first(ReplicaKind kind) {
+        NodeId id = new NodeId(1);
+        return new Member(id, new BootId(1, 1), MemberState.ALIVE, SampleMembers.metadata(id, kind, Optional.empty()));
     }
 }

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.config.RaftConfig;
+import dev.agora.core.membership.FakeMembership;
 import dev.agora.core.membership.Member;
-import dev.agora.core.membership.Membership;
-import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.membership.SampleMembers;
@@ -144,7 +143,7 @@ class NodeDriverTest {
         return new NodeDriver(
                 raft,
                 directory,
-                new Alone(directory.identity()),
+                FakeMembership.alone(voter(directory.identity())),
                 calls,
                 new NodeDriver.Parts(
                         lane,
@@ -305,22 +304,10 @@ class NodeDriverTest {
     }
 
     /** A node that sees only itself. */
-    private record Alone(Identity identity) implements Membership {
-        @Override
-        public MembershipView view() {
-            NodeMetadata metadata = new NodeMetadata(
-                    NOWHERE, NOWHERE, ReplicaKind.VOTER, identity.cluster(), identity.data(), List.of(), "test", 1);
-            Member self = new Member(identity.node(), RANDOM.bootId(), MemberState.ALIVE, metadata);
-            return new MembershipView(self, List.of(self));
-        }
-
-        @Override
-        public Registration listen(Consumer<MembershipEvent> listener) {
-            return () -> {};
-        }
-
-        @Override
-        public void describe(UnaryOperator<NodeMetadata> change) {}
+    private static Member voter(Identity identity) {
+        NodeMetadata metadata = new NodeMetadata(
+                NOWHERE, NOWHERE, ReplicaKind.VOTER, identity.cluster(), identity.data(), List.of(), "test", 1);
+        return new Member(identity.node(), RANDOM.bootId(), MemberState.ALIVE, metadata);
     }
 
     /** Nobody can be called. */

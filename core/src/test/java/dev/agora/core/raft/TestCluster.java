@@ -7,8 +7,8 @@ import dev.agora.core.config.RaftConfig;
 import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.membership.FakeMembership;
 import dev.agora.core.membership.Member;
-import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
@@ -140,7 +140,7 @@ final class TestCluster implements AutoCloseable {
                         directory,
                         check,
                         AUTHORITY.issue(node, List.of()),
-                        new View(node),
+                        new FakeMembership(() -> viewOf(node), listeners, change -> say(node, change)),
                         applier,
                         new Sources(WallClock.system(), Ticker.system(), RANDOM)));
         CompletableFuture<Void> prepared = preparation;
@@ -264,38 +264,15 @@ final class TestCluster implements AutoCloseable {
 
     /** Changes that, until the node says something else. */
     void say(NodeId node, UnaryOperator<NodeMetadata> change) {
-        new View(node).describe(change);
+        if (!isGossipLate) {
+            FakeMembership.describe(members, node, change);
+        }
     }
 
     /** What one node sees: what the test says. */
-    private final class View implements Membership {
-        private final NodeId self;
-
-        View(NodeId self) {
-            this.self = self;
-        }
-
-        @Override
-        public MembershipView view() {
-            Map<NodeId, Member> seen = new TreeMap<>(members);
-            seen.keySet().removeIf(node -> unseen.contains(node) && !node.equals(self));
-            return new MembershipView(Objects.requireNonNull(members.get(self)), List.copyOf(seen.values()));
-        }
-
-        @Override
-        public Registration listen(Consumer<MembershipEvent> listener) {
-            listeners.add(listener);
-            return () -> listeners.remove(listener);
-        }
-
-        @Override
-        public void describe(UnaryOperator<NodeMetadata> change) {
-            if (isGossipLate) {
-                return;
-            }
-            members.computeIfPresent(
-                    self,
-                    (node, member) -> new Member(node, member.boot(), member.state(), change.apply(member.metadata())));
-        }
+    private MembershipView viewOf(NodeId self) {
+        Map<NodeId, Member> seen = new TreeMap<>(members);
+        seen.keySet().removeIf(node -> unseen.contains(node) && !node.equals(self));
+        return new MembershipView(Objects.requireNonNull(members.get(self)), List.copyOf(seen.values()));
     }
 }

@@ -13,11 +13,10 @@ import dev.agora.core.crypto.Plane;
 import dev.agora.core.crypto.PlaneSealer;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.event.ClusterEvent;
+import dev.agora.core.membership.FakeMembership;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
-import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
-import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.membership.SampleMembers;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BootId;
@@ -43,8 +42,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /** A node of a {@link TestCluster}: a real bus and a real switch on in-memory coordinators; sees the cluster at once and completely. */
 final class SwitchNode implements AutoCloseable {
@@ -71,7 +68,7 @@ final class SwitchNode implements AutoCloseable {
         this.bus = new ClusterBus(
                 new BusSettings(id, this.boot, Duration.ofMillis(200)),
                 sealer,
-                new View(),
+                membership(),
                 new Calls(),
                 new Sources(WallClock.system(), Ticker.system(), random),
                 new MemoryEpoch());
@@ -79,7 +76,7 @@ final class SwitchNode implements AutoCloseable {
         CoordinatorLoan loan = new CoordinatorLoan(
                 id,
                 address,
-                CoordinatorLoan.peersOf(new View()),
+                CoordinatorLoan.peersOf(membership()),
                 Optional::empty,
                 WallClock.system(),
                 bus.reporter(),
@@ -87,7 +84,9 @@ final class SwitchNode implements AutoCloseable {
         this.maker = new CoordinatorMaker(CoordinatorLoader.of(providers, "the test"), loan, own);
         CoordinatorFields fields = new CoordinatorFields(new SecretSealer(TestCluster.RING, random::bytes));
         this.follower = new CoordinatorSwitch(
-                new CoordinatorSwitch.Parts(bus, new View(), new Calls(), new Rows(), Ticker.system()), maker, fields);
+                new CoordinatorSwitch.Parts(bus, membership(), new Calls(), new Rows(), Ticker.system()),
+                maker,
+                fields);
         bus.listen(new Recorder());
         bus.listen(follower);
     }
@@ -175,23 +174,12 @@ final class SwitchNode implements AutoCloseable {
         }
     }
 
-    private final class View implements Membership {
-        @Override
-        public MembershipView view() {
-            return new MembershipView(
-                    cluster.members.getOrDefault(id, member()), List.copyOf(cluster.members.values()));
-        }
-
-        @Override
-        public Registration listen(Consumer<MembershipEvent> listener) {
-            cluster.listeners.add(listener);
-            return () -> cluster.listeners.remove(listener);
-        }
-
-        @Override
-        public void describe(UnaryOperator<NodeMetadata> change) {
-            cluster.redescribe(id, change);
-        }
+    private Membership membership() {
+        return new FakeMembership(
+                () -> new MembershipView(
+                        cluster.members.getOrDefault(id, member()), List.copyOf(cluster.members.values())),
+                cluster.listeners,
+                change -> cluster.redescribe(id, change));
     }
 
     private final class Calls implements NodeRpc {

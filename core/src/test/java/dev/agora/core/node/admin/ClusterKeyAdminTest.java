@@ -12,10 +12,9 @@ import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.Keychain;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.membership.FakeMembership;
 import dev.agora.core.membership.KeyReport;
 import dev.agora.core.membership.Member;
-import dev.agora.core.membership.Membership;
-import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.membership.SampleMembers;
@@ -44,7 +43,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
@@ -312,7 +310,14 @@ class ClusterKeyAdminTest {
             arguments.withArray("except").add(Integer.toString(node));
         }
         ClusterKeyAdmin admin = new ClusterKeyAdmin(
-                stored, store, writer, () -> isCaughtUp, new Members(), () -> REPLICAS, removal, ticker);
+                stored,
+                store,
+                writer,
+                () -> isCaughtUp,
+                FakeMembership.of(this::view),
+                () -> REPLICAS,
+                removal,
+                ticker);
         return Objects.requireNonNull(admin.handlers().get("x:ClusterKey/" + verb))
                 .handle(arguments);
     }
@@ -329,20 +334,7 @@ class ClusterKeyAdminTest {
     }
 
     /** The nodes as node 1 sees them. */
-    private final class Members implements Membership {
-        @Override
-        public MembershipView view() {
-            return new MembershipView(Objects.requireNonNull(members.get(1)), List.copyOf(members.values()));
-        }
-
-        @Override
-        public Registration listen(Consumer<MembershipEvent> listener) {
-            return () -> {};
-        }
-
-        @Override
-        public void describe(UnaryOperator<NodeMetadata> change) {
-            // Nobody hears it.
-        }
+    private MembershipView view() {
+        return new MembershipView(Objects.requireNonNull(members.get(1)), List.copyOf(members.values()));
     }
 }
