@@ -1,7 +1,6 @@
 package dev.agora.coordinator.p2p;
 
 import dev.agora.spi.PeerAddress;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,7 +20,7 @@ final class Membership {
     private static final long LAST_PAUSE_NANOS = 3_600_000_000_000L;
 
     private final int nodeId;
-    private final Map<ZenohId, Long> upSince = new HashMap<>();
+    private final Set<ZenohId> connected = new HashSet<>();
     private final Map<ZenohId, Long> settling = new HashMap<>();
     private final Map<PeerAddress, Long> missingSince = new HashMap<>();
     private Set<PeerAddress> known = Set.of();
@@ -36,44 +35,34 @@ final class Membership {
     /** A session was opened that connects to {@code peers}; the transports of the one before are gone. */
     void opened(Collection<PeerAddress> peers) {
         known = Set.copyOf(peers);
-        upSince.clear();
+        connected.clear();
         settling.clear();
     }
 
     /** A peer's transport opened or closed. Returns the gap that this is, empty when none is to be reported now. */
     List<String> changed(ZenohId peer, boolean up, long now) {
+        boolean wasUp = connected.remove(peer) || settling.remove(peer) != null;
         if (up) {
-            upSince.put(peer, now);
             settling.put(peer, now);
-            return List.of();
         }
-        settling.remove(peer);
-        return upSince.remove(peer) == null ? List.of() : List.of("lost the connection to " + name(peer));
+        return wasUp && !up ? List.of("lost the connection to " + name(peer)) : List.of();
     }
 
     /** Gaps of peers whose transport opened a moment ago, so that their subscriptions are exchanged by now. */
     List<String> settled(long now) {
-        List<String> gaps = new ArrayList<>();
-        settling.entrySet().removeIf(entry -> {
-            boolean settled = now - entry.getValue() >= SETTLE_NANOS;
-            if (settled) {
-                gaps.add("connected to " + name(entry.getKey()));
-            }
-            return settled;
-        });
-        return gaps;
+        List<ZenohId> settled = settling.keySet().stream()
+                .filter(peer -> now - settling.getOrDefault(peer, now) >= SETTLE_NANOS)
+                .toList();
+        settled.forEach(settling::remove);
+        connected.addAll(settled);
+        return settled.stream().map(peer -> "connected to " + name(peer)).toList();
     }
 
     /** The members of {@code peers} that have no settled transport now. */
     List<PeerAddress> missing(List<PeerAddress> peers, long now) {
-        Set<Integer> connected = new HashSet<>();
-        upSince.keySet().stream()
-                .filter(peer -> !settling.containsKey(peer))
-                .map(ZenohId::nodeId)
-                .flatMapToInt(OptionalInt::stream)
-                .forEach(connected::add);
+        List<OptionalInt> nodes = connected.stream().map(ZenohId::nodeId).toList();
         List<PeerAddress> missing = peers.stream()
-                .filter(peer -> !connected.contains(peer.nodeId()))
+                .filter(peer -> !nodes.contains(OptionalInt.of(peer.nodeId())))
                 .toList();
         missingSince.keySet().retainAll(missing);
         missing.forEach(peer -> missingSince.putIfAbsent(peer, now));
