@@ -15,6 +15,9 @@ import java.util.function.Supplier;
 public final class Turns {
     private static final long TURN_NANOS = 2_000_000;
 
+    /** The least wait after long work. A carrier looks for other threads only when it runs out of those it has just served; a shorter wait is over by then. */
+    private static final long PAUSE_NANOS = 50_000;
+
     private static final AtomicLongArray PROCESSORS =
             free(Math.max(1, Runtime.getRuntime().availableProcessors() - 1), System.nanoTime());
 
@@ -93,9 +96,21 @@ public final class Turns {
         }
         taker.isComputing = true;
         try {
-            return taker.within(COMPUTING, computation);
+            return taker.within(COMPUTING, () -> pausingIfLong(computation));
         } finally {
             taker.isComputing = false;
+        }
+    }
+
+    /** Pauses while it still has its place, for the next in line would take the carrier at once. */
+    private static <T> T pausingIfLong(Supplier<T> computation) {
+        long begun = System.nanoTime();
+        try {
+            return computation.get();
+        } finally {
+            if (System.nanoTime() - begun > TURN_NANOS) {
+                LockSupport.parkNanos(PAUSE_NANOS);
+            }
         }
     }
 
@@ -131,7 +146,7 @@ public final class Turns {
     /** Returns when the turn has begun. */
     private long awaitTurn() {
         long now = nanos.getAsLong();
-        waiting.accept(Math.max(1, reserve(now) - now));
+        waiting.accept(Math.max(PAUSE_NANOS, reserve(now) - now));
         return nanos.getAsLong();
     }
 

@@ -18,14 +18,15 @@ public final class Snippet {
 
     /** The whole text, for a subject; empty when none of the words is in it. */
     public static Optional<String> whole(String subject, List<Words> wanted) {
-        String text = LinearText.composed(subject);
+        String text = Turns.whole(() -> LinearText.composed(subject));
         List<int[]> marks = marks(text, wanted, text.length());
         return marks.isEmpty() ? Optional.empty() : Optional.of(html(text, 0, text.length(), marks));
     }
 
     /** At most {@value #MOST_OCTETS} octets around the first of the words; empty when none is in the text. */
     public static Optional<String> around(String text, List<Words> wanted) {
-        String flat = LinearText.composed(text).replaceAll("\\s+", " ").strip();
+        String flat = Turns.whole(
+                () -> LinearText.composed(text).replaceAll("\\s+", " ").strip());
         List<int[]> marks = marks(flat, wanted, MOST_OCTETS);
         if (marks.isEmpty()) {
             return Optional.empty();

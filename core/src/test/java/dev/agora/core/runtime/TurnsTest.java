@@ -12,31 +12,43 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Whether a client gets its turn while others have long tasks on all processors. */
 class TurnsTest {
+    private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
+
+    private final AtomicBoolean isOver = new AtomicBoolean();
+
+    @AfterEach
+    void endLongTasks() {
+        isOver.set(true);
+    }
+
     /** Tried as a mail user: four searches, and nobody's NOOP was answered for 14 s. */
     @Test
     void letsOthersGoOnWhileLongTasksTakeAllProcessors() throws InterruptedException {
-        AtomicBoolean isOver = new AtomicBoolean();
-        for (int task = 0; task < 4 * Runtime.getRuntime().availableProcessors(); task++) {
-            Thread.ofVirtual().start(() -> {
-                Turns turns = new Turns();
-                while (!isOver.get()) {
-                    turns.next();
-                }
-            });
-        }
+        repeat(4 * PROCESSORS, 9000, () -> Turns.inner().next());
 
-        try {
-            for (int command = 0; command < 20; command++) {
-                assertThat(Thread.ofVirtual().start(() -> {}).join(Duration.ofSeconds(10)))
-                        .isTrue();
-            }
-        } finally {
-            isOver.set(true);
-        }
+        assertThatOthersGoOn();
+    }
+
+    /** Seen in the attack "snippets": a delivery waited for 5.8 s. */
+    @Test
+    void letsOthersGoOnWhileOneAccountBothComputesAndTakesTurns() throws InterruptedException {
+        repeat(PROCESSORS - 1, 9004, () -> Turns.runWhole(() -> spin(Duration.ofDays(1))));
+        repeat(4 * PROCESSORS, 9004, () -> Turns.inner().next());
+
+        assertThatOthersGoOn();
+    }
+
+    @Test
+    void letsOthersGoOnBetweenTheComputationsOfTwoAccounts() throws InterruptedException {
+        repeat(4 * PROCESSORS, 9005, () -> Turns.runWhole(() -> spin(Duration.ofMillis(5))));
+        repeat(4 * PROCESSORS, 9006, () -> Turns.runWhole(() -> spin(Duration.ofMillis(5))));
+
+        assertThatOthersGoOn();
     }
 
     /** Seen in a mailbox of a million: a search read 500 messages a second, for each of its two loops waited for the turn of the other. */
@@ -58,12 +70,12 @@ class TurnsTest {
             loop.get().next();
         }
 
-        assertThat(waited[0]).isLessThan(now[0] / 100);
+        assertThat(waited[0]).isLessThan(now[0] / 20);
     }
 
     @Test
     void theComputationsOfOneAccountLeaveAProcessorToAnother() throws Exception {
-        int places = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
+        int places = Math.max(1, PROCESSORS - 1);
         AtomicInteger begun = new AtomicInteger();
         CompletableFuture<Boolean> end = new CompletableFuture<>();
         List<Thread> hogs = Stream.generate(() -> compute(9001, () -> begun.incrementAndGet() > 0 && end.join()))
@@ -90,7 +102,7 @@ class TurnsTest {
                     Turns.takeFor(new AccountId(9003));
                     new Turns(Turns.free(1, 0), () -> 0, _ -> turn.join()).end();
                 }))
-                .limit(Runtime.getRuntime().availableProcessors())
+                .limit(PROCESSORS)
                 .toList();
         try {
             await().atMost(Duration.ofSeconds(30))
@@ -99,6 +111,33 @@ class TurnsTest {
             assertThat(compute(9003, () -> true).join(Duration.ofSeconds(30))).isTrue();
         } finally {
             turn.complete(null);
+        }
+    }
+
+    /** Has so many threads of an account take a step again and again, until the test ends. */
+    private void repeat(int threads, long account, Runnable step) {
+        for (int thread = 0; thread < threads; thread++) {
+            Thread.ofVirtual().start(() -> {
+                Turns.takeFor(new AccountId(account));
+                while (!isOver.get()) {
+                    step.run();
+                }
+            });
+        }
+    }
+
+    private void spin(Duration time) {
+        Ticker ticker = Ticker.system();
+        long begun = ticker.nanos();
+        while (!isOver.get() && ticker.nanos() - begun < time.toNanos()) {
+            Thread.onSpinWait();
+        }
+    }
+
+    private static void assertThatOthersGoOn() throws InterruptedException {
+        for (int command = 0; command < 200; command++) {
+            assertThat(Thread.ofVirtual().start(() -> {}).join(Duration.ofSeconds(10)))
+                    .isTrue();
         }
     }
 

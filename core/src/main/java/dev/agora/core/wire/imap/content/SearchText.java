@@ -89,7 +89,8 @@ final class SearchText {
     }
 
     boolean bodyContains(Wanted text) {
-        return LinearText.contains(body(), text.inBody);
+        String flowing = body();
+        return Turns.whole(() -> LinearText.contains(flowing, text.inBody));
     }
 
     boolean contains(Wanted text) {
