@@ -39,14 +39,7 @@ class ArrivalTest {
     private final Log log = new Log();
     private final ReadinessBoard board = new ReadinessBoard(nanos::get);
     private final Lane lane = new Lane("raft-1");
-    private final Arrival arrival = new Arrival(
-            FakeMembership.alone(first(ReplicaKind.VOTER)),
-            log,
-            board,
-            lane,
-            nanos::get,
-            ELECTION,
-            new IncomingSnapshots(nanos::get));
+    private final Arrival arrival = arrivalOf(ReplicaKind.VOTER);
 
     @AfterEach
     void close() {
@@ -120,14 +113,7 @@ class ArrivalTest {
     @Test
     void blamesNoElectionWhenAFrontEndGetsNoAnswer() {
         log.voters = List.of(new NodeId(1));
-        Arrival frontEnd = new Arrival(
-                FakeMembership.alone(first(ReplicaKind.NONE)),
-                log,
-                board,
-                lane,
-                nanos::get,
-                ELECTION,
-                new IncomingSnapshots(nanos::get));
+        Arrival frontEnd = arrivalOf(ReplicaKind.NONE);
 
         assertThat(beat(frontEnd::member).isolation().orElseThrow())
                 .contains("no replica that knows a leader answers this front end in time; look at its links");
@@ -229,7 +215,18 @@ class ArrivalTest {
         }
     }
 
-    /** A node that sees only itself. */
+    /** Of a node that sees only itself. */
+    private Arrival arrivalOf(ReplicaKind kind) {
+        return new Arrival(
+                FakeMembership.alone(first(kind)),
+                log,
+                board,
+                lane,
+                nanos::get,
+                ELECTION,
+                new IncomingSnapshots(nanos::get));
+    }
+
     private static Member first(ReplicaKind kind) {
         NodeId id = new NodeId(1);
         return new Member(id, new BootId(1, 1), MemberState.ALIVE, SampleMembers.metadata(id, kind, Optional.empty()));

@@ -303,7 +303,6 @@ class NodeDriverTest {
         }
     }
 
-    /** A node that sees only itself. */
     private static Member voter(Identity identity) {
         NodeMetadata metadata = new NodeMetadata(
                 NOWHERE, NOWHERE, ReplicaKind.VOTER, identity.cluster(), identity.data(), List.of(), "test", 1);

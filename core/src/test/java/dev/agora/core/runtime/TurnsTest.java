@@ -55,11 +55,12 @@ class TurnsTest {
     @Test
     void aLoopDoesNotWaitForTheLoopAroundIt() {
         long[] now = {0};
-        long[] waited = {0};
+        long pause = 50_000;
+        long[] waitedBeyondPauses = {0};
         AtomicLongArray processor = Turns.free(1, 0);
         Supplier<Turns> loop = () -> new Turns(processor, () -> now[0], nanos -> {
             now[0] += nanos;
-            waited[0] += nanos;
+            waitedBeyondPauses[0] += Math.max(0, nanos - pause);
         });
         Turns outer = loop.get();
         outer.end();
@@ -70,7 +71,8 @@ class TurnsTest {
             loop.get().next();
         }
 
-        assertThat(waited[0]).isLessThan(now[0] / 20);
+        assertThat(waitedBeyondPauses[0]).isLessThan(now[0] / 100);
+        assertThat(now[0]).as("a second of work, with all waits").isLessThan(1_030_000_000);
     }
 
     @Test
