@@ -10,6 +10,7 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.IndexType;
 import org.rocksdb.LRUCache;
 import org.rocksdb.RocksDB;
 
@@ -31,7 +32,7 @@ final class TableOptions implements AutoCloseable {
     /** Bits a key that tell, for one key of a hundred wrongly, that a file may have it. Each delivery asks for keys that are new. */
     private static final double FILTER_BITS = 10;
 
-    /** Tables that each write asks for a key which they lack. Their rows in memory have a filter too. */
+    /** Tables that each write asks for a key which they lack. Their filters stay in memory, and their rows in memory have one too. */
     private static final Set<Table> OFTEN_MISSED =
             Set.of(Table.OPERATIONS, Table.DELIVERIES, Table.THREAD_KEYS, Table.THREADS, Table.BLOBS);
 
@@ -55,7 +56,7 @@ final class TableOptions implements AutoCloseable {
     private final List<ColumnFamilyDescriptor> families = new ArrayList<>();
 
     TableOptions() {
-        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, plain()));
+        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, plain(false)));
         for (Table table : Table.values()) {
             families.add(new ColumnFamilyDescriptor(table.columnFamily().getBytes(StandardCharsets.UTF_8), of(table)));
         }
@@ -66,15 +67,20 @@ final class TableOptions implements AutoCloseable {
         return families;
     }
 
-    private ColumnFamilyOptions plain() {
+    /** A file's index and filter go through the cache if they are partitioned. Whole ones are quicker, but stay in memory beside it (ADR 124). */
+    private ColumnFamilyOptions plain(boolean hasWholeFilters) {
+        BlockBasedTableConfig format = new BlockBasedTableConfig()
+                .setBlockCache(cache)
+                .setFilterPolicy(filter)
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(!hasWholeFilters);
         return new ColumnFamilyOptions()
-                .setTableFormatConfig(
-                        new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter))
+                .setTableFormatConfig(format)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
     }
 
     private ColumnFamilyOptions of(Table table) {
-        ColumnFamilyOptions family = plain();
+        ColumnFamilyOptions family = plain(OFTEN_MISSED.contains(table));
         if (OFTEN_MISSED.contains(table)) {
             family.setMemtableWholeKeyFiltering(true).setMemtablePrefixBloomSizeRatio(MEMORY_FILTER_SHARE);
         }

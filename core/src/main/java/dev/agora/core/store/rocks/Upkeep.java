@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
@@ -142,8 +144,12 @@ final class Upkeep implements AutoCloseable {
     /** Passes any other kind of file. @throws RocksDBException when a checksum does not fit */
     static void checkIfTable(Path file) throws RocksDBException {
         if (file.toString().endsWith(".sst")) {
-            try (Options plain = new Options();
-                    SstFileReader reader = new SstFileReader(plain)) {
+            // The partitions of a filter are checked only by opening the file, and only for a reader that has such
+            // filters.
+            try (BloomFilter any = new BloomFilter();
+                    Options filtering =
+                            new Options().setTableFormatConfig(new BlockBasedTableConfig().setFilterPolicy(any));
+                    SstFileReader reader = new SstFileReader(filtering)) {
                 reader.open(file.toString());
                 reader.verifyChecksum();
             }
