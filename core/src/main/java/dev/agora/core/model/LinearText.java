@@ -8,7 +8,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Changes the case and the normal form of a stranger's text, in a time that follows its length. The JDK's own ways take the square of it for some
- * letters: hours for a million of {@code Σ}. Texts of up to {@value #SHORT} characters come out exactly as from the JDK. Pure. See ADR 80.
+ * letters: hours for a million of {@code Σ}. Texts of up to {@value #SHORT} characters come out exactly as from the JDK, unless a word has more than
+ * {@value #MOST_SIGMAS} of that letter. Pure. See ADR 80.
  */
 public final class LinearText {
     private static final int SHORT = 1024;
@@ -21,12 +22,29 @@ public final class LinearText {
     /** For a longer text, {@link String#contains} may take as long as for so many searches. */
     private static final int SHORT_SEARCH = 32;
 
+    /** Between two blanks. For each the JDK goes through its word, so a thousand take a tenth of a second. */
+    private static final int MOST_SIGMAS = 16;
+
     private LinearText() {}
 
-    /** In small letters. In a long text, {@code Σ} becomes {@code σ} also at the end of a word. */
+    /** In small letters. In a long text, or one that heaps them in a word, {@code Σ} becomes {@code σ} also at the end of a word. */
     public static String lower(String text) {
-        String plain = text.length() <= SHORT ? text : text.replace('Σ', 'σ').replace("İ", "i\u0307");
+        String plain = text.length() <= SHORT && !heapsSigmas(text)
+                ? text
+                : text.replace('Σ', 'σ').replace("İ", "i\u0307");
         return plain.toLowerCase(Locale.ROOT);
+    }
+
+    private static boolean heapsSigmas(String text) {
+        int inWord = 0;
+        for (int at = text.indexOf('Σ'); at >= 0 && at < text.length() && inWord <= MOST_SIGMAS; at++) {
+            if (text.charAt(at) == ' ') {
+                inWord = 0;
+            } else if (text.charAt(at) == 'Σ') {
+                inWord++;
+            }
+        }
+        return inWord > MOST_SIGMAS;
     }
 
     /** In capitals. */

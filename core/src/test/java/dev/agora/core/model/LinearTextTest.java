@@ -31,6 +31,13 @@ final class LinearTextTest {
         }
     }
 
+    /** Seen in the attack "sigmas-mail": 31 such addresses took 4 s. */
+    @Test
+    void looksForNoFinalSigmaInAHeapOfThem() {
+        assertThat(LinearText.lower("Σ".repeat(16) + " ΟΔΟΣ")).isEqualTo("σ".repeat(15) + "ς οδος");
+        assertThat(LinearText.lower("Σ".repeat(17) + " ΟΔΟΣ")).isEqualTo("σ".repeat(17) + " οδοσ");
+    }
+
     /** Names of accounts and keys of threads were stored so. */
     @Test
     void keepsTheFinalSigmaOfAShortText() {
