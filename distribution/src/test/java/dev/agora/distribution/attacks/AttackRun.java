@@ -9,7 +9,6 @@ import dev.agora.distribution.ProcessCluster;
 import dev.agora.distribution.Site;
 import dev.agora.distribution.faults.FaultTable;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,17 +20,18 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Makes attacks, each on new nodes: {@code [--record DOCUMENT] [ATTACK ...]}. Without names it makes all. Exits with 1 when one has worked, or could not be made. */
+/** Makes attacks, each on new nodes: {@code [--record DOCUMENT] [--accounts N] [ATTACK ...]}. Without names it makes all. Exits with 1 when one has worked, or could not be made. */
 public final class AttackRun {
     private static final String HEAD =
-            "| attack | what | its answers | delivery | flag | search | disk | day | result |";
+            "| attack | what | accounts | its answers | delivery | flag | search | disk | day | result |";
     private static final String HEAP = "-Xmx256m";
     private static final long QUOTA = 250_000_000;
     private static final long MEGABYTE = 1_000_000;
 
-    /** The disk of a node may hold so much after an attack: the log, the store and the index each have their copy. */
+    /** The disk of a node may hold so much for each attacker afterwards: the log, the store and the index each have their copy. */
     private static final long MOST_ON_DISK = 5 * QUOTA;
 
     /** The other user goes on for so long after the attacker's last request, which may have left work behind. */
@@ -48,9 +48,10 @@ public final class AttackRun {
 
     /** Makes them and prints the table. */
     public static void main(String[] arguments) throws Exception {
-        boolean records = arguments.length > 1 && arguments[0].equals("--record");
-        List<Attack> named =
-                Stream.of(arguments).skip(records ? 2 : 0).map(Attack::named).toList();
+        List<String> words = new ArrayList<>(List.of(arguments));
+        Optional<Path> document = takeOption(words, "--record").map(Path::of);
+        int accounts = takeOption(words, "--accounts").map(Integer::parseInt).orElse(1);
+        List<Attack> named = words.stream().map(Attack::named).toList();
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly),
@@ -59,10 +60,10 @@ public final class AttackRun {
         boolean areRepelled = true;
         for (Attack attack : named.isEmpty() ? Attack.all() : named) {
             Path folder = Files.createTempDirectory("agora-attack-" + attack.name() + "-");
-            Outcome outcome = make(attack, folder);
+            Outcome outcome = make(attack, accounts, folder);
             System.out.println(outcome.row());
-            if (records) {
-                FaultTable.record(Path.of(arguments[1]), HEAD, outcome.row());
+            if (document.isPresent()) {
+                FaultTable.record(document.get(), HEAD, outcome.row());
             }
             if (outcome.harms.isEmpty()) {
                 DurableFiles.deleteTree(folder);
@@ -74,63 +75,93 @@ public final class AttackRun {
         System.exit(areRepelled ? 0 : 1);
     }
 
-    static Outcome make(Attack attack, Path folder) throws Exception {
+    /** Removes an option from the words, and returns its value. */
+    private static Optional<String> takeOption(List<String> words, String name) {
+        int place = words.indexOf(name);
+        if (place < 0 || place == words.size() - 1) {
+            return Optional.empty();
+        }
+        words.remove(place);
+        return Optional.of(words.remove(place));
+    }
+
+    /** Has so many accounts make the attack at once. */
+    static Outcome make(Attack attack, int accounts, Path folder) throws Exception {
+        List<Attacker> attackers = new ArrayList<>();
         try (ProcessCluster cluster = attack.nodes() == 1
-                        ? new ProcessCluster(List.of(new NodeProcess(
-                                1, Site.loopback(1).getFirst(), folder, HEAP, List.of("--cluster.node-id=1"))))
-                        : ProcessCluster.ofThree(folder, HEAP, List.of());
-                Attacker attacker = new Attacker(cluster.nodes())) {
+                ? new ProcessCluster(List.of(
+                        new NodeProcess(1, Site.loopback(1).getFirst(), folder, HEAP, List.of("--cluster.node-id=1"))))
+                : ProcessCluster.ofThree(folder, HEAP, List.of())) {
             cluster.start();
             cluster.awaitFormed();
-            cluster.addAccount(Attacker.ADDRESS);
+            CountDownLatch preparing = new CountDownLatch(accounts);
+            while (attackers.size() < accounts) {
+                attackers.add(new Attacker(cluster.nodes(), attackers.size() + 1, preparing));
+                addAccount(cluster, attackers.getLast().address());
+            }
             cluster.addAccount(Bystander.ADDRESS);
-            cluster.node(1)
-                    .ask(
-                            "x:Account/setQuota",
-                            JsonNodeFactory.instance
-                                    .objectNode()
-                                    .put("address", Attacker.ADDRESS)
-                                    .put("octets", QUOTA));
             try (Bystander bystander = new Bystander(cluster.nodes().getLast())) {
-                List<String> harms = watch(attack, attacker, bystander);
+                List<String> harms = watch(attack, attackers, bystander);
                 if (!cluster.nodes().stream().allMatch(NodeProcess::isRunning)) {
                     harms.addFirst("a node ended");
                 }
                 long octets = octetsIn(cluster.node(1).data().toFile());
-                if (octets > MOST_ON_DISK) {
+                if (octets > accounts * MOST_ON_DISK) {
                     harms.add("the disk fills");
                 }
-                String times = Stream.of(Bystander.Step.values())
-                        .map(step -> bystander.longest(step).toMillis() + " ms")
-                        .collect(Collectors.joining(" | "));
-                return new Outcome(
-                        "| `%s` | %s | %s | %s | %d MB | %s | "
-                                .formatted(
-                                        attack.name(),
-                                        attack.summary(),
-                                        attacker.answers(),
-                                        times,
-                                        octets / MEGABYTE,
-                                        LocalDate.ofInstant(WallClock.system().instant(), ZoneOffset.UTC)),
-                        harms);
+                return new Outcome(figures(attack, attackers, bystander, octets), harms);
             }
+        } finally {
+            attackers.forEach(Attacker::close);
         }
     }
 
-    private static List<String> watch(Attack attack, Attacker attacker, Bystander bystander) throws Exception {
-        List<String> harms = new ArrayList<>();
+    private static void addAccount(ProcessCluster cluster, String address) throws Exception {
+        cluster.addAccount(address);
+        var quota =
+                JsonNodeFactory.instance.objectNode().put("address", address).put("octets", QUOTA);
+        cluster.node(1).ask("x:Account/setQuota", quota);
+    }
+
+    private static String figures(Attack attack, List<Attacker> attackers, Bystander bystander, long octets) {
+        String times = Stream.of(Bystander.Step.values())
+                .map(step -> bystander.longest(step).toMillis() + " ms")
+                .collect(Collectors.joining(" | "));
+        return "| `%s` | %s | %d | %s | %s | %d MB | %s | "
+                .formatted(
+                        attack.name(),
+                        attack.summary(),
+                        attackers.size(),
+                        Attacker.answers(attackers),
+                        times,
+                        octets / MEGABYTE,
+                        LocalDate.ofInstant(WallClock.system().instant(), ZoneOffset.UTC));
+    }
+
+    private static List<String> watch(Attack attack, List<Attacker> attackers, Bystander bystander) throws Exception {
         CountDownLatch stop = new CountDownLatch(1);
         FutureTask<Optional<String>> work = new FutureTask<>(() -> bystander.workUntil(stop));
         Thread.ofPlatform().daemon().name("bystander").start(work);
-        try {
-            attack.script().run(attacker);
-        } catch (IOException | RuntimeException failed) {
-            harms.add("it could not be made: " + failed);
-        }
+        List<String> harms = new ArrayList<>(attackers.stream()
+                .gather(Gatherers.mapConcurrent(attackers.size(), attacker -> failureOf(attack, attacker)))
+                .flatMap(Optional::stream)
+                .distinct()
+                .toList());
         var _ = Deadline.endsWithin(AFTERMATH, work);
         stop.countDown();
         work.get().ifPresent(harms::addFirst);
         return harms;
+    }
+
+    private static Optional<String> failureOf(Attack attack, Attacker attacker) {
+        try {
+            attack.script().run(attacker);
+            return Optional.empty();
+        } catch (Exception failed) {
+            return Optional.of("it could not be made: " + failed);
+        } finally {
+            attacker.endPreparation();
+        }
     }
 
     /** A file that goes meanwhile counts as empty. */

@@ -23,11 +23,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
@@ -40,8 +43,6 @@ import java.util.stream.Stream;
 
 /** The clients of one account, and what they were answered. Each new client goes to the next node. Safe for all threads. */
 final class Attacker implements AutoCloseable {
-    static final String ADDRESS = "mallory@agora.example";
-
     /** The header of a message whose text is UTF-8, without its empty line. */
     static final String UTF8 = "MIME-Version: 1.0\r\nContent-Type: text/plain; charset=utf-8\r\n";
 
@@ -56,17 +57,29 @@ final class Attacker implements AutoCloseable {
     private static final Pattern REFUSAL = Pattern.compile("NO \\[[A-Z]+]|status \\d+|^[45]\\d\\d");
 
     private final List<NodeProcess> nodes;
+    private final String address;
+    private final String accountId;
+    private final CountDownLatch preparing;
+    private final AtomicBoolean isPrepared = new AtomicBoolean();
     private final AtomicInteger clients = new AtomicInteger();
     private final Queue<AutoCloseable> held = new ConcurrentLinkedQueue<>();
-    private final Map<String, Integer> answers = new ConcurrentSkipListMap<>();
+    private final Map<String, Integer> answers = new ConcurrentHashMap<>();
 
     /** One request of the client with that number; returns a word for its answer. */
     interface Request {
         String send(int client) throws IOException, InterruptedException;
     }
 
-    Attacker(List<NodeProcess> nodes) {
+    /** The clients of the cluster's account with that number, counted from 1. They strike when no attacker is {@code preparing} any more. */
+    Attacker(List<NodeProcess> nodes, int account, CountDownLatch preparing) {
+        this.preparing = preparing;
         this.nodes = nodes;
+        this.address = "mallory" + account + "@agora.example";
+        this.accountId = "a" + account;
+    }
+
+    String address() {
+        return address;
     }
 
     NodeProcess node() {
@@ -80,7 +93,7 @@ final class Attacker implements AutoCloseable {
     }
 
     Imap imap() throws IOException {
-        return hold(new Imap(node(), ADDRESS, READ_LIMIT));
+        return hold(new Imap(node(), address, READ_LIMIT));
     }
 
     /** A connection to a port, from one of 40 addresses that the other user does not have. */
@@ -92,7 +105,7 @@ final class Attacker implements AutoCloseable {
     /** Selects the inbox and sends commands, whose answers it does not read. */
     String sendAndStall(String commands) throws IOException {
         LineConnection connection = connect(NodePorts::imap);
-        hold(new Imap(connection, ADDRESS));
+        hold(new Imap(connection, address));
         connection.write(commands);
         return "sent";
     }
@@ -103,7 +116,7 @@ final class Attacker implements AutoCloseable {
         LineConnection connection = hold(LineConnection.encrypted(
                 new InetSocketAddress(site.address(), site.ports().jmap()), READ_LIMIT));
         String login = Base64.getEncoder()
-                .encodeToString((ADDRESS + ":" + ProcessCluster.PASSWORD).getBytes(StandardCharsets.UTF_8));
+                .encodeToString((address + ":" + ProcessCluster.PASSWORD).getBytes(StandardCharsets.UTF_8));
         String rest = body.isEmpty()
                 ? ""
                 : "Content-Type: application/json\r\nContent-Length: "
@@ -128,7 +141,7 @@ final class Attacker implements AutoCloseable {
                 InetAddress.getLoopbackAddress(), node().site().ports().lmtp(), READ_LIMIT)) {
             connection.read();
             connection.write("LHLO stranger.example\r\nMAIL FROM:<x@stranger.example>\r\n"
-                    + joined(recipients, number -> "RCPT TO:<" + ADDRESS.replace("@", "+" + number + "@") + ">\r\n")
+                    + joined(recipients, number -> "RCPT TO:<" + address.replace("@", "+" + number + "@") + ">\r\n")
                     + "DATA");
             String line = connection.read();
             while (line.startsWith("250")) {
@@ -142,10 +155,10 @@ final class Attacker implements AutoCloseable {
         }
     }
 
-    /** A call of JMAP. The account is the cluster's first one. */
-    static List<Object> invocation(String method, Map<String, ?> arguments, String id) {
+    /** A call of JMAP. */
+    List<Object> invocation(String method, Map<String, ?> arguments, String id) {
         Map<String, Object> own = new HashMap<>(arguments);
-        own.put("accountId", "a1");
+        own.put("accountId", accountId);
         return List.of(method, own, id);
     }
 
@@ -155,7 +168,7 @@ final class Attacker implements AutoCloseable {
 
     /** Sends calls, and returns the arguments of the last response. */
     JsonNode post(List<?> invocations) throws IOException, InterruptedException {
-        try (Jmap client = new Jmap(node(), ADDRESS)) {
+        try (Jmap client = new Jmap(node(), address)) {
             return client.post(request(invocations))
                     .path("methodResponses")
                     .path(invocations.size() - 1)
@@ -205,6 +218,13 @@ final class Attacker implements AutoCloseable {
                 () -> call("Email/query", Map.of("filter", Map.of("text", "x"))).equals("ok"));
     }
 
+    /** The others need not wait for this attacker any more. Idempotent. */
+    void endPreparation() {
+        if (!isPrepared.getAndSet(true)) {
+            preparing.countDown();
+        }
+    }
+
     /** Has so many clients each send one request, all at once. */
     void strike(int count, Request request) throws InterruptedException {
         strike(count, 1, request);
@@ -212,6 +232,8 @@ final class Attacker implements AutoCloseable {
 
     /** The same, so many times in a row. A client stops at its first failure. */
     void strike(int count, int times, Request request) throws InterruptedException {
+        endPreparation();
+        preparing.await();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             IntStream.range(0, count).forEach(client -> threads.execute(() -> send(request, client, times)));
             threads.shutdown();
@@ -248,9 +270,11 @@ final class Attacker implements AutoCloseable {
         return "ok";
     }
 
-    /** Such as {@code 3 ok, 13 requestTooLarge}. */
-    String answers() {
-        return answers.entrySet().stream()
+    /** What they were answered together, such as {@code 3 ok, 13 requestTooLarge}. */
+    static String answers(List<Attacker> attackers) {
+        Map<String, Integer> all = new TreeMap<>();
+        attackers.forEach(attacker -> attacker.answers.forEach((word, count) -> all.merge(word, count, Integer::sum)));
+        return all.entrySet().stream()
                 .map(each -> each.getValue() + " " + each.getKey())
                 .collect(Collectors.joining(", "));
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class AttacksIT {
     @Test
     void aNodeOutlivesASearchForAVeryLongPhrase(@TempDir Path folder) throws Exception {
-        AttackRun.Outcome outcome = AttackRun.make(Attack.named("long-phrase"), folder);
+        AttackRun.Outcome outcome = AttackRun.make(Attack.named("long-phrase"), 2, folder);
 
         assertThat(outcome.figures()).contains("unsupportedFilter");
         assertThat(outcome.harms()).allMatch(harm -> harm.endsWith("took too long"));

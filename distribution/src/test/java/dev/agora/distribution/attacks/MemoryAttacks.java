@@ -1,7 +1,6 @@
 package dev.agora.distribution.attacks;
 
 import static dev.agora.distribution.attacks.Attacker.UTF8;
-import static dev.agora.distribution.attacks.Attacker.invocation;
 import static dev.agora.distribution.attacks.Attacker.joined;
 import static dev.agora.distribution.attacks.Attacker.listOf;
 import static dev.agora.distribution.attacks.Attacker.ok;
@@ -74,7 +73,8 @@ final class MemoryAttacks {
             nested = Map.of("a", nested);
         }
         var calls = List.of(
-                invocation("Core/echo", nested, "echo"), references(1, "/a".repeat(50) + "/Ā" + "x".repeat(9_900_000)));
+                attacker.invocation("Core/echo", nested, "echo"),
+                references(attacker, 1, "/a".repeat(50) + "/Ā" + "x".repeat(9_900_000)));
         attacker.strike(1, _ -> Attacker.outcome(attacker.post(calls)));
     }
 
@@ -143,9 +143,9 @@ final class MemoryAttacks {
 
     private static void keptAnswers(Attacker attacker) throws Exception {
         String request = Attacker.request(List.of(
-                invocation("Mailbox/set", Map.of(), "write"),
-                invocation("Core/echo", Map.of("x", "€".repeat(300_000)), "echo"),
-                references(60, "")));
+                attacker.invocation("Mailbox/set", Map.of(), "write"),
+                attacker.invocation("Core/echo", Map.of("x", "€".repeat(300_000)), "echo"),
+                references(attacker, 60, "")));
         AtomicInteger keys = new AtomicInteger();
         attacker.strike(
                 2,
@@ -155,9 +155,9 @@ final class MemoryAttacks {
     }
 
     /** A call with so many references to the call {@code echo}. */
-    private static List<Object> references(int count, String path) {
+    private static List<Object> references(Attacker attacker, int count, String path) {
         var reference = Map.of("resultOf", "echo", "name", "Core/echo", "path", path);
-        return invocation(
+        return attacker.invocation(
                 "Core/echo",
                 IntStream.range(0, count).boxed().collect(Collectors.toMap(number -> "#r" + number, _ -> reference)),
                 "references");

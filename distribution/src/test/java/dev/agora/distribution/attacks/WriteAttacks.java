@@ -1,6 +1,5 @@
 package dev.agora.distribution.attacks;
 
-import static dev.agora.distribution.attacks.Attacker.invocation;
 import static dev.agora.distribution.attacks.Attacker.listOf;
 import static dev.agora.distribution.attacks.Attacker.ok;
 
@@ -127,7 +126,8 @@ final class WriteAttacks {
 
     private static void derivedBlobs(Attacker attacker) throws Exception {
         attacker.append("", "\r\n" + ("x".repeat(98) + "\r\n").repeat(LARGE_OCTETS / 100), 0);
-        String blob = attacker.post(List.of(invocation("Email/get", Map.of("properties", List.of("blobId")), "c")))
+        String blob = attacker.post(
+                        List.of(attacker.invocation("Email/get", Map.of("properties", List.of("blobId")), "c")))
                 .requiredAt("/list/0/blobId")
                 .asText();
         AtomicInteger made = new AtomicInteger();
