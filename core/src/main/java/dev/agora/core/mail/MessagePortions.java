@@ -23,8 +23,9 @@ record MessagePortions(Store store, AccountId account, MailboxId mailbox) {
     void visit(UidSet uids, Predicate<MessageRow> visitor) {
         UidSet left = uids;
         Turns turns = new Turns();
+        int size = PORTION;
         while (!left.isEmpty()) {
-            UidSet portion = left.first(PORTION);
+            UidSet portion = left.first(size);
             List<MessageRow> rows = store.read(reads -> read(reads, portion));
             for (MessageRow row : rows) {
                 turns.next();
@@ -32,6 +33,8 @@ record MessagePortions(Store store, AccountId account, MailboxId mailbox) {
                     return;
                 }
             }
+            // All rows of a portion are fetched, also when it ends early.
+            size = Math.min(PORTION, 2 * rows.size() + 1);
             left = left.without(
                     rows.isEmpty()
                             ? portion

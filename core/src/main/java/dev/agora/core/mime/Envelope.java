@@ -30,6 +30,10 @@ public record Envelope(
 
     /** The envelope of a message with this header. */
     public static Envelope of(HeaderBlock header) {
+        return header.compute(() -> read(header));
+    }
+
+    private static Envelope read(HeaderBlock header) {
         List<Address> from = addresses(header, "From");
         List<Address> sender = addresses(header, "Sender");
         List<Address> replyTo = addresses(header, "Reply-To");

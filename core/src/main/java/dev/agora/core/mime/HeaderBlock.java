@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -19,7 +20,7 @@ public final class HeaderBlock {
     /** A field of three octets takes some hundred in memory. */
     static final int MOST_FIELDS = 10_000;
 
-    /** Up to this size, choosing fields does not wait for the account's other computations. */
+    /** Up to this size, going through the fields does not wait for a place among the computations. */
     private static final int QUICK_OCTETS = 16 * 1024;
 
     private final MessageBytes bytes;
@@ -75,7 +76,12 @@ public final class HeaderBlock {
 
     /** The fields whose name is accepted, as they are written, and the empty line after the header, if there is one (RFC 9051 §6.4.5.1). */
     public Slice fields(Predicate<String> accepted) {
-        return end - start() <= QUICK_OCTETS ? select(accepted) : Turns.whole(() -> select(accepted));
+        return compute(() -> select(accepted));
+    }
+
+    /** Runs work whose time grows with this header. */
+    <T> T compute(Supplier<T> work) {
+        return end - start() <= QUICK_OCTETS ? work.get() : Turns.whole(work);
     }
 
     private Slice select(Predicate<String> accepted) {

@@ -25,7 +25,7 @@ final class MimeReader {
     /** Of all enclosed messages together. An address of two octets takes a hundred in memory. */
     private static final int MOST_ADDRESSES = 20_000;
 
-    /** Up to this size, parsing does not wait for the account's other computations. */
+    /** Up to this size, parsing does not wait for a place among the computations. */
     static final int QUICK_OCTETS = 256 * 1024;
 
     private static final int LONGEST_BOUNDARY = 256;

@@ -13,6 +13,7 @@ public final class Portions<T> {
     private final int size;
     private final Predicate<List<T>> taker;
     private List<T> waiting = new ArrayList<>();
+    private int weight;
     private boolean goesOn = true;
 
     /** {@code taker} gets up to {@code size} items, which it may keep, and returns whether it wants more. */
@@ -23,14 +24,21 @@ public final class Portions<T> {
 
     /** Adds an item; returns whether more are wanted. */
     public boolean add(T item) {
+        return add(item, 1);
+    }
+
+    /** The same for a large item, which counts as so many. */
+    public boolean add(T item, int countsAs) {
         waiting.add(item);
-        return waiting.size() < size ? goesOn : flush();
+        weight += countsAs;
+        return weight < size ? goesOn : flush();
     }
 
     /** Hands on what waits; returns whether more are wanted. */
     public boolean flush() {
         List<T> portion = waiting;
         waiting = new ArrayList<>();
+        weight = 0;
         goesOn = goesOn && (portion.isEmpty() || taker.test(portion));
         return goesOn;
     }

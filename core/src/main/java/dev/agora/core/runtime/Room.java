@@ -38,6 +38,7 @@ public final class Room {
     private final long all;
     private final long share;
     private final AtomicLong taken = new AtomicLong();
+    private final AtomicLong takenByLittle = new AtomicLong();
     private final Map<Object, Long> shares = new ConcurrentHashMap<>();
 
     private Room(long all, int holders) {
@@ -65,6 +66,10 @@ public final class Room {
         return taken.get();
     }
 
+    private long ifLittle(long ofAHolder) {
+        return ofAHolder <= all / LITTLE_PART ? ofAHolder : 0;
+    }
+
     /** The memory that one user of the budget holds. */
     private final class Part implements Allowance {
         private final Object holder;
@@ -81,10 +86,12 @@ public final class Room {
             long together = taken.addAndGet(more);
             Long own = shares.compute(holder, (_, before) -> {
                 long now = (before == null ? 0 : before) + more;
+                takenByLittle.addAndGet(ifLittle(now) - ifLittle(now - more));
                 return now == 0 ? null : Long.valueOf(now);
             });
             if (own == null || own <= all / LITTLE_PART) {
-                return together <= all;
+                // What large holders were refused counts until they give it back, so they can fill more than all.
+                return together <= all || takenByLittle.get() <= all / 4;
             }
             return own <= share && together <= all - all / 4;
         }

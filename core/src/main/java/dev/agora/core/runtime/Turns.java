@@ -24,8 +24,13 @@ public final class Turns {
     /** An account stands in line once for each processor, however many threads it has. */
     private static final Places IN_LINE = new Places(PROCESSORS.length());
 
+    /** The heap for each computation that runs. One may take tens of megabytes that nobody counts. */
+    private static final long HEAP_OF_A_COMPUTATION = 128L << 20;
+
     /** Apart from {@link #IN_LINE}: a thread in its turn must not wait for one that sleeps until the next. */
-    private static final Places COMPUTING = new Places(PROCESSORS.length());
+    private static final ComputingPlaces COMPUTING = new ComputingPlaces(
+            Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_OF_A_COMPUTATION, 2, PROCESSORS.length() + 1),
+            Ticker.system());
 
     private static final ThreadLocal<Taker> TAKERS = ThreadLocal.withInitial(Taker::new);
 
@@ -41,20 +46,6 @@ public final class Turns {
 
         long beganNanos;
         boolean isComputing;
-
-        <T> T within(Places places, Supplier<T> work) {
-            // A lane holds no carrier, and must not wait for the work of clients.
-            if (!Thread.currentThread().isVirtual()) {
-                return work.get();
-            }
-            Semaphore own = places.of(account);
-            own.acquireUninterruptibly();
-            try {
-                return work.get();
-            } finally {
-                own.release();
-            }
-        }
     }
 
     /** Begins a turn. */
@@ -86,20 +77,25 @@ public final class Turns {
     }
 
     /**
-     * Runs a computation that cannot stop for turns, because a library does it or because it holds much memory. Those of one account leave a processor to the others.
-     * It must not wait for a client or for another node.
+     * Runs a computation that cannot stop for turns, because a library does it or because it holds much memory. It waits for one of the {@link ComputingPlaces}.
+     * It must not wait for a client, for another node, or for a lock whose holder may compute.
      */
     public static <T> T whole(Supplier<T> computation) {
         Taker taker = TAKERS.get();
-        if (taker.isComputing) {
+        if (taker.isComputing || isLane()) {
             return computation.get();
         }
         taker.isComputing = true;
         try {
-            return taker.within(COMPUTING, () -> pausingIfLong(computation));
+            return COMPUTING.run(taker.account, () -> pausingIfLong(computation));
         } finally {
             taker.isComputing = false;
         }
+    }
+
+    /** A lane holds no carrier, and must not wait for the work of clients. */
+    private static boolean isLane() {
+        return !Thread.currentThread().isVirtual();
     }
 
     /** Pauses while it still has its place, for the next in line would take the carrier at once. */
@@ -140,14 +136,23 @@ public final class Turns {
 
     /** Waits for the next turn. */
     public void end() {
-        taker.beganNanos = taker.within(IN_LINE, this::awaitTurn);
+        if (isLane()) {
+            awaitTurn();
+            return;
+        }
+        Semaphore own = IN_LINE.of(taker.account);
+        own.acquireUninterruptibly();
+        try {
+            awaitTurn();
+        } finally {
+            own.release();
+        }
     }
 
-    /** Returns when the turn has begun. */
-    private long awaitTurn() {
+    private void awaitTurn() {
         long now = nanos.getAsLong();
         waiting.accept(Math.max(PAUSE_NANOS, reserve(now) - now));
-        return nanos.getAsLong();
+        taker.beganNanos = nanos.getAsLong();
     }
 
     /** Takes the earliest turn, and returns when it begins. */

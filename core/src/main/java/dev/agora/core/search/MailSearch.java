@@ -13,7 +13,6 @@ import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.SoleTask;
 import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.UncaughtFailures;
 import dev.agora.core.store.ChangeListener;
@@ -194,7 +193,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Asks the index as it is; empty when there is none, or it was closed after a failure of the disk. */
     private <T> Optional<T> askNow(Function<WordIndex, T> question) {
         try {
-            return Turns.whole(() -> Optional.ofNullable(index).map(question));
+            return Optional.ofNullable(index).map(question);
         } catch (AlreadyClosedException closed) {
             return Optional.empty();
         }

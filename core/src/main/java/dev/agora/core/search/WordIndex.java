@@ -3,6 +3,8 @@ package dev.agora.core.search;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.Places;
+import dev.agora.core.runtime.Turns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.StoredField;
@@ -76,6 +79,9 @@ final class WordIndex implements AutoCloseable {
 
     private final IndexWriter writer;
     private final SearcherManager searchers;
+
+    /** One for each account: a query of 400 words holds megabytes while it waits for its turns. */
+    private final Places phraseQueries = new Places(1);
 
     /** Set by whoever verifies it; published to the lane. */
     private volatile boolean isFoundDamaged;
@@ -328,11 +334,21 @@ final class WordIndex implements AutoCloseable {
 
     /** Tells of each message id whether the message has the words. */
     FoundEmails find(AccountId account, Words words) {
-        return found(
-                account,
-                words.phrases().stream()
-                        .map(phrase -> WordQueries.phrase(Vocabulary.of(account), words.field(), phrase))
-                        .toList());
+        List<List<String>> phrases = words.phrases();
+        List<Query> all = phrases.stream()
+                .map(phrase -> WordQueries.phrase(Vocabulary.of(account), words.field(), phrase))
+                .toList();
+        if (phrases.stream().allMatch(phrase -> phrase.size() == 1)) {
+            return found(account, all);
+        }
+        Semaphore place = phraseQueries.of(account);
+        place.acquireUninterruptibly();
+        try {
+            return find(account, all, searcher -> PhraseReader.inTurns(searcher, Turns.inner()::next))
+                    .found();
+        } finally {
+            place.release();
+        }
     }
 
     /** Tells which messages of those that are in have a text in a field. */
@@ -362,19 +378,22 @@ final class WordIndex implements AutoCloseable {
     }
 
     private FoundEmails found(AccountId account, List<Query> all) {
-        Gathered found = find(account, all);
-        return new FoundEmails(found.ids, false, found.latest());
+        return Turns.whole(() -> find(account, all).found());
+    }
+
+    private Gathered find(AccountId account, List<Query> all) {
+        return find(account, all, searcher -> searcher);
     }
 
     @SuppressWarnings("deprecation") // Its successor is for searches in several threads, which this searcher has not.
-    private Gathered find(AccountId account, List<Query> all) {
+    private Gathered find(AccountId account, List<Query> all, IOFunction<IndexSearcher, IndexSearcher> way) {
         BooleanQuery.Builder query = new BooleanQuery.Builder()
                 .add(new TermQuery(new Term(EmailDocument.ACCOUNT, account.toString())), Occur.FILTER);
         all.forEach(each -> query.add(each, Occur.FILTER));
         try {
             return searching(searcher -> {
                 Gathered found = new Gathered();
-                searcher.search(query.build(), found);
+                way.apply(searcher).search(query.build(), found);
                 return found;
             });
         } catch (IOException failed) {
@@ -405,6 +424,10 @@ final class WordIndex implements AutoCloseable {
         private @Nullable NumericDocValues moments;
 
         private record Arrival(EmailId email, long received) {}
+
+        FoundEmails found() {
+            return new FoundEmails(ids, false, latest());
+        }
 
         @Override
         protected void doSetNextReader(LeafReaderContext context) throws IOException {

@@ -18,6 +18,17 @@ final class RoomTest {
         assertThat(room.of("carl").take(1)).isFalse();
     }
 
+    /** Seen in the attack "long-names" by four accounts: another user's search was refused. */
+    @Test
+    void keepsThatQuarterWhileRefusedHoldersHaveNotGivenBack() {
+        assertThat(room.of("eve").take(100_000)).isFalse();
+
+        for (int holder = 0; holder < 16; holder++) {
+            assertThat(room.of(holder).take(1_000)).isTrue();
+        }
+        assertThat(room.of("late").take(1)).isFalse();
+    }
+
     @Test
     void refusesLittleTooWhenAllIsTaken() {
         for (int holder = 0; holder < 64; holder++) {

@@ -313,14 +313,16 @@ public final class QueryRun {
         summaries = new ReadAhead<>(emails, email -> Bodies.storedHeaderOctets(email.octets()), view::summaries);
         bytes = mail.bytes(emails);
         threads.expect(emails);
-        for (place = 0; place < emails.size(); place++) {
+        long octets = EmailObject.heapOctets(emails);
+        workspace.take(octets);
+        boolean goesOn = true;
+        for (place = 0; goesOn && place < emails.size(); place++) {
             EmailObject email = emails.get(place);
             turns.next();
-            if (!late.contains(email.id().value()) && !visitor.visit(email)) {
-                return false;
-            }
+            goesOn = late.contains(email.id().value()) || visitor.visit(email);
         }
-        return true;
+        workspace.release(octets);
+        return goesOn;
     }
 
     /** Of the message that is being visited; those of its portion are read with it. */

@@ -1,6 +1,7 @@
 package dev.agora.core.store.rocks;
 
 import dev.agora.core.model.BlobId;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.store.StateReader;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
@@ -9,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -29,6 +31,15 @@ record RocksReader(
         MessageRepair repair,
         Function<RocksDBException, StoreException> failure)
         implements StateReader {
+    /** A longer list is a computation that waits for its place: 8,000 mailboxes take a tenth of a second and 20 MB. */
+    private static final int FEW_ROWS = 1000;
+
+    @Override
+    public <T> List<T> list(Table table, byte[] prefix, BiFunction<byte[], byte[], T> decode) {
+        List<T> first = list(table, prefix, Keys.after(prefix), FEW_ROWS, decode);
+        return first.size() < FEW_ROWS ? first : Turns.whole(() -> StateReader.super.list(table, prefix, decode));
+    }
+
     @Override
     public byte @Nullable [] get(Table table, byte[] key) {
         try {

@@ -16,6 +16,9 @@ final class Effort {
     /** One message is in 100 mailboxes at most, whose rows have 300 KB. */
     private static final int OF_ONE_MESSAGE = 10;
 
+    /** A special use is looked for among all mailboxes of the account. */
+    private static final int OF_A_ROLE = 125;
+
     /** So many mailboxes of an append count as one message. */
     private static final int MAILBOXES_AS_ONE = 4;
 
@@ -42,6 +45,9 @@ final class Effort {
                         append.mailboxes().size() / MAILBOXES_AS_ONE,
                         append.replaced().isPresent() ? OF_A_CHANGE : 0,
                         OF_A_STEP);
+            case Command.CreateMailbox creation when !creation.role().isEmpty() -> OF_A_ROLE;
+            case Command.ChangeMailbox change
+            when !change.fields().role().orElse("").isEmpty() -> OF_A_ROLE;
             case Command.Announced _ -> 1;
             case Command.Deliver deliver -> Math.clamp(deliver.recipients().size() - 1, 0, OF_A_STEP);
             case Command.IfInState conditional -> of(conditional.command());

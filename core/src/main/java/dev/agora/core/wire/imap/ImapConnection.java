@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap;
 import dev.agora.core.config.ImapConfig;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.CommandPlaces;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.security.AddressRange;
@@ -21,7 +22,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /** One client's connection: frames, TLS, compression, idling. Confined to the connection's serial thread. */
@@ -39,8 +39,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     private final Commands commands;
     private final ImapFramer framer;
     private final Shared shared;
-    private Semaphore places = new Semaphore(1);
-    private @Nullable Semaphore taken;
+    private CommandPlaces.@Nullable Place taken;
     private @Nullable AccountId user;
     private @Nullable String idleTag;
     private Runnable keepalive = () -> {};
@@ -153,9 +152,8 @@ final class ImapConnection implements ConnectionHandler, Transport {
     /** Commands that are held keep the place, which so bounds their memory. */
     @Override
     public void inPlace(Runnable work) {
-        if (taken == null) {
-            places.acquireUninterruptibly();
-            taken = places;
+        if (taken == null && user != null) {
+            taken = shared.places().take(user);
         }
         Turns.takeFor(user == null ? "strangers" : user);
         try {
@@ -169,7 +167,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
 
     private void leavePlace() {
         if (taken != null) {
-            taken.release();
+            taken.close();
             taken = null;
         }
     }
@@ -222,7 +220,6 @@ final class ImapConnection implements ConnectionHandler, Transport {
         loginDeadline = () -> {}; // Lets go of the timer.
         connection.loggedIn(account);
         user = account;
-        places = shared.places().of(account);
         framer.limits(
                 FrameLimits.afterLogin(settings.maxMessageBytes()),
                 shared.users().of(account));

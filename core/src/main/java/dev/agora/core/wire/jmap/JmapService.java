@@ -13,6 +13,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.push.Pushers;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.CommandPlaces;
 import dev.agora.core.runtime.Drain;
 import dev.agora.core.runtime.Places;
 import dev.agora.core.runtime.Room;
@@ -114,7 +115,7 @@ public final class JmapService implements HttpService {
                 services.authenticator,
                 new JmapProcessor(mail, methods, Room.USERS, services.authenticator::isCurrent),
                 session,
-                new Places(JmapLimits.MOST_REQUESTS),
+                new CommandPlaces(JmapLimits.MOST_REQUESTS),
                 new KeyedRequests(mail, services.sources),
                 writes,
                 () -> services.sources.clock().instant().minus(services.cluster.cutOffFor.get()));

@@ -2,15 +2,14 @@ package dev.agora.core.wire.jmap;
 
 import dev.agora.core.config.JmapConfig;
 import dev.agora.core.mail.objects.MailObjects;
+import dev.agora.core.runtime.CommandPlaces;
 import dev.agora.core.runtime.Drain;
-import dev.agora.core.runtime.Places;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.wire.jmap.call.JmapProcessor;
 import dev.agora.core.wire.jmap.call.RequestError;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -26,18 +25,18 @@ record Requests(
         Authenticator authenticator,
         JmapProcessor processor,
         SessionResource session,
-        Places underWay,
+        CommandPlaces underWay,
         KeyedRequests keyed,
         Drain writes,
         Supplier<Instant> cutOffSince) {
     /** The answer; empty when this node did not catch up with the cluster in time, and did nothing. */
     Optional<Answer> answer(Errand errand) {
-        Semaphore places = underWay.of(errand.user().account());
-        if (!places.tryAcquire()) {
+        Optional<CommandPlaces.Place> place = underWay.tryTake(errand.user().account());
+        if (place.isEmpty()) {
             return Optional.of(Answer.of(RequestError.limit(
                     "maxConcurrentRequests", "an account has at most " + JmapLimits.MOST_REQUESTS + " at once")));
         }
-        try {
+        try (var _ = place.get()) {
             JmapConfig settings = session.settings();
             return switch (mail.catchUp(settings.readTimeout())) {
                 case NEWEST -> Optional.of(answerHere(errand, true));
@@ -47,8 +46,6 @@ record Requests(
                             ? Optional.of(markedAsOld(answerHere(errand, false)))
                             : Optional.empty();
             };
-        } finally {
-            places.release();
         }
     }
 

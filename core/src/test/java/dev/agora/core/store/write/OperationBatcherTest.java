@@ -155,6 +155,14 @@ class OperationBatcherTest {
     }
 
     @Test
+    void takesFewMailboxesWithASpecialUseIntoOneEntry() throws Exception {
+        Command trash = new Command.CreateMailbox(new AccountId(1), "Bin", "trash");
+
+        assertThat(batchesOf(Collections.nCopies(7, trash).toArray(Command[]::new)))
+                .containsExactly(5, 2);
+    }
+
+    @Test
     void keepsTheBarrierBehindAllBulkChanges() throws Exception {
         assertThat(batchesOf(COPY, STEP, new Command.FormatVersion(LogFormats.FIRST)))
                 .containsExactly(1, 1, 1);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.config.ImapConfig;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.runtime.CommandPlaces;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.Authenticator.LoginOutcome;
@@ -17,7 +19,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
+import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -135,20 +138,23 @@ final class SessionRoomTest {
     }
 
     @Test
-    void fetchesForNotifyInAPlaceOfItsAccount() throws IOException {
-        Semaphore places = shared.places().of(new AccountId(1));
+    void fetchesForNotifyInAPlaceOfItsAccount() throws Exception {
         try (Socket socket = connect()) {
             send(
                     socket,
                     "a LOGIN anna secret\r\nb SELECT INBOX\r\nc NOTIFY SET (selected (MessageNew (ENVELOPE) MessageExpunge))\r\n");
             var _ = Loopback.readUntil(socket.getInputStream(), "c OK");
-            places.acquireUninterruptibly(Shared.COMMANDS_AT_ONCE);
+            List<CommandPlaces.Place> all = IntStream.range(0, Shared.COMMANDS_AT_ONCE)
+                    .mapToObj(_ -> shared.places().take(new AccountId(1)))
+                    .toList();
 
+            var told = new FutureTask<>(() -> Loopback.readUntil(socket.getInputStream(), "news"));
+            Thread.ofVirtual().start(told);
             node.fill(new AccountId(1), 1, _ -> "Subject: news\r\n\r\n");
 
-            Awaitility.await().atMost(Duration.ofSeconds(30)).until(places::hasQueuedThreads);
-            places.release(Shared.COMMANDS_AT_ONCE);
-            assertThat(Loopback.readUntil(socket.getInputStream(), "news")).contains("ENVELOPE");
+            assertThat(Deadline.endsWithin(Duration.ofSeconds(1), told)).isFalse();
+            all.forEach(CommandPlaces.Place::close);
+            assertThat(told.get()).contains("ENVELOPE");
         }
     }
 

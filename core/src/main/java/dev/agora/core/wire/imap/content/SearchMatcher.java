@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +98,7 @@ public final class SearchMatcher {
 
     private static boolean holds(TextHits hits, Candidate candidate, Predicate<SearchText> read) {
         long email = candidate.row.email().value();
-        return hits.may().test(email) && (!hits.open().test(email) || read.test(candidate.text()));
+        return hits.may().test(email) && (!hits.open().test(email) || candidate.read(read::test));
     }
 
     private boolean contains(SequenceSet set, long number, long max) {
@@ -111,7 +112,9 @@ public final class SearchMatcher {
             case INTERNAL -> Optional.of(candidate.row.internalDate());
             case SAVED -> Optional.of(candidate.row.saved());
             case SENT ->
-                candidate.text().sentDay().map(day -> day.atStartOfDay().toInstant(ZoneOffset.UTC));
+                candidate
+                        .read(SearchText::sentDay)
+                        .map(day -> day.atStartOfDay().toInstant(ZoneOffset.UTC));
         };
         return instant.filter(date.range()::contains).isPresent();
     }
@@ -129,16 +132,19 @@ public final class SearchMatcher {
             this.content = content;
         }
 
-        /** What a key looks through, which may be long: others get their turn before. */
-        private SearchText text() {
+        /** Has a key look through the text, which may be long: others get their turn before. */
+        private <T> T read(Function<SearchText, T> key) {
             long kept = text == null ? 0 : text.heapOctets();
             workspace.take(kept);
-            turns.next();
-            workspace.release(kept);
-            if (text == null) {
-                text = new SearchText(content.get());
+            try {
+                turns.next();
+                if (text == null) {
+                    text = new SearchText(content.get());
+                }
+                return key.apply(text);
+            } finally {
+                workspace.release(kept);
             }
-            return text;
         }
     }
 }

@@ -89,8 +89,9 @@ final class SearchText {
     }
 
     boolean bodyContains(Wanted text) {
-        String flowing = body();
-        return Turns.whole(() -> LinearText.contains(flowing, text.inBody));
+        MimePart message = content.root();
+        // In one computation: between two, it would wait with a text that is not counted yet.
+        return Turns.whole(() -> LinearText.contains(body(message), text.inBody));
     }
 
     boolean contains(Wanted text) {
@@ -117,10 +118,9 @@ final class SearchText {
         return body == null ? 0 : (long) Character.BYTES * body.length();
     }
 
-    private String body() {
+    private String body(MimePart message) {
         if (body == null) {
-            MimePart message = content.root();
-            body = Turns.whole(() -> flowing(MessageText.body(message)));
+            body = flowing(MessageText.body(message));
         }
         return body;
     }

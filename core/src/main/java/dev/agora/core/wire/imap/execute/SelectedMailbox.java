@@ -33,6 +33,9 @@ final class SelectedMailbox implements FlagIndex.Reader {
     /** Messages that may share a read of their summaries, or of their bytes. */
     private static final int PORTION = 64;
 
+    /** Long keywords take memory that nobody counts, so each so many take the place of a message in its portion. */
+    private static final int FLAGS_AS_A_MESSAGE = 8;
+
     private final Client client;
     private final MailboxView view;
     private final Updates updates;
@@ -250,7 +253,11 @@ final class SelectedMailbox implements FlagIndex.Reader {
             }
             return true;
         });
-        client.mail.messages(client.account(), id(), uids, portions::add);
+        client.mail.messages(
+                client.account(),
+                id(),
+                uids,
+                row -> portions.add(row, 1 + row.flags().size() / FLAGS_AS_A_MESSAGE));
         portions.flush();
     }
 

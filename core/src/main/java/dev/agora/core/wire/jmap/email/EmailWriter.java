@@ -34,8 +34,9 @@ final class EmailWriter {
     private static final long ADDRESS_OCTETS = 512;
 
     private final Wanted wanted;
-
     private final CallContext context;
+    private final Turns turns = new Turns();
+
     /** Octets that are held for the message being written. */
     private long held;
 
@@ -64,6 +65,7 @@ final class EmailWriter {
     }
 
     private void set(ObjectNode json, HeaderProperty header, List<HeaderField> fields) {
+        turns.next(); // Thousands of properties may each go through thousands of fields.
         hold(new TextNode(header.property()));
         json.set(header.property(), header.value(fields, this::hold));
     }
