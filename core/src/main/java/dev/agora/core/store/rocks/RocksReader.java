@@ -31,7 +31,7 @@ record RocksReader(
         MessageRepair repair,
         Function<RocksDBException, StoreException> failure)
         implements StateReader {
-    /** A longer list is a computation that waits for its place: 8,000 mailboxes take a tenth of a second and 20 MB. */
+    /** A longer list is read again as a computation, which waits for its place: an account's mailboxes can have megabytes. */
     private static final int FEW_ROWS = 1000;
 
     @Override

@@ -144,8 +144,7 @@ final class Upkeep implements AutoCloseable {
     /** Passes any other kind of file. @throws RocksDBException when a checksum does not fit */
     static void checkIfTable(Path file) throws RocksDBException {
         if (file.toString().endsWith(".sst")) {
-            // The partitions of a filter are checked only by opening the file, and only for a reader that has such
-            // filters.
+            // The partitions of a filter are checked only when a reader with a filter policy opens the file.
             try (BloomFilter any = new BloomFilter();
                     Options filtering =
                             new Options().setTableFormatConfig(new BlockBasedTableConfig().setFilterPolicy(any));

@@ -16,7 +16,7 @@ final class Effort {
     /** One message is in 100 mailboxes at most, whose rows have 300 KB. */
     private static final int OF_ONE_MESSAGE = 10;
 
-    /** A special use is looked for among all mailboxes of the account. */
+    /** A special use is looked for among all mailboxes of the account, which takes time rather than memory. */
     private static final int OF_A_ROLE = 125;
 
     /** So many mailboxes of an append count as one message. */
