@@ -36,11 +36,12 @@ public final class CommandPlaces {
 
     /** So many for each account. As many are shared, and more with a large heap. */
     public CommandPlaces(int ofAnAccount) {
-        this(ofAnAccount, Math.max(ofAnAccount, Runtime.getRuntime().maxMemory() / HEAP_OF_A_SHARED_PLACE));
+        this(new Places(ofAnAccount), Math.max(ofAnAccount, Runtime.getRuntime().maxMemory() / HEAP_OF_A_SHARED_PLACE));
     }
 
-    CommandPlaces(int ofAnAccount, long shared) {
-        this.own = new Places(ofAnAccount);
+    /** A command needs one of its account's {@code own} places. Beyond its account's first, it needs one of the {@code shared} ones too. */
+    public CommandPlaces(Places own, long shared) {
+        this.own = own;
         this.shared = shared;
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Three commands for each account, and two shared places. */
 class CommandPlacesTest {
-    private final CommandPlaces places = new CommandPlaces(3, 2);
+    private final CommandPlaces places = new CommandPlaces(new Places(3), 2);
 
     /** Seen in the attack "parameters" by four accounts: 64 commands filled the heap. */
     @Test

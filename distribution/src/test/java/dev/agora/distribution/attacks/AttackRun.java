@@ -7,6 +7,7 @@ import dev.agora.core.runtime.WallClock;
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.ProcessCluster;
 import dev.agora.distribution.Site;
+import dev.agora.distribution.faults.FaultMatrix;
 import dev.agora.distribution.faults.FaultTable;
 import java.io.File;
 import java.nio.file.Files;
@@ -49,8 +50,8 @@ public final class AttackRun {
     /** Makes them and prints the table. */
     public static void main(String[] arguments) throws Exception {
         List<String> words = new ArrayList<>(List.of(arguments));
-        Optional<Path> document = takeOption(words, "--record").map(Path::of);
-        int accounts = takeOption(words, "--accounts").map(Integer::parseInt).orElse(1);
+        String document = FaultMatrix.option(words, "--record", "");
+        int accounts = Integer.parseInt(FaultMatrix.option(words, "--accounts", "1"));
         List<Attack> named = words.stream().map(Attack::named).toList();
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
@@ -62,8 +63,8 @@ public final class AttackRun {
             Path folder = Files.createTempDirectory("agora-attack-" + attack.name() + "-");
             Outcome outcome = make(attack, accounts, folder);
             System.out.println(outcome.row());
-            if (document.isPresent()) {
-                FaultTable.record(document.get(), HEAD, outcome.row());
+            if (!document.isEmpty()) {
+                FaultTable.record(Path.of(document), HEAD, outcome.row());
             }
             if (outcome.harms.isEmpty()) {
                 DurableFiles.deleteTree(folder);
@@ -73,16 +74,6 @@ public final class AttackRun {
             }
         }
         System.exit(areRepelled ? 0 : 1);
-    }
-
-    /** Removes an option from the words, and returns its value. */
-    private static Optional<String> takeOption(List<String> words, String name) {
-        int place = words.indexOf(name);
-        if (place < 0 || place == words.size() - 1) {
-            return Optional.empty();
-        }
-        words.remove(place);
-        return Optional.of(words.remove(place));
     }
 
     /** Has so many accounts make the attack at once. */

@@ -84,7 +84,8 @@ public final class FaultMatrix {
         System.exit(matrix.allKept ? 0 : 1);
     }
 
-    private static String option(List<String> arguments, String name, String otherwise) {
+    /** Removes an option from the arguments, and returns its value. */
+    public static String option(List<String> arguments, String name, String otherwise) {
         int at = arguments.indexOf(name);
         if (at < 0) {
             return otherwise;

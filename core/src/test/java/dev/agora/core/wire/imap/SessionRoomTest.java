@@ -6,7 +6,7 @@ import dev.agora.core.config.ImapConfig;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.CommandPlaces;
-import dev.agora.core.runtime.Deadline;
+import dev.agora.core.runtime.Places;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.Authenticator.LoginOutcome;
@@ -19,8 +19,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -33,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class SessionRoomTest {
     private final Room kept = Room.ofUsers(100_000);
 
-    private final Shared shared = new Shared(kept);
+    private final Places own = new Places(Shared.COMMANDS_AT_ONCE);
+    private final Shared shared =
+            new Shared(Room.STRANGERS, Room.USERS, kept, new CommandPlaces(own, Shared.COMMANDS_AT_ONCE));
     private SingleNodeMail node;
     private ImapServer server;
 
@@ -138,23 +139,20 @@ final class SessionRoomTest {
     }
 
     @Test
-    void fetchesForNotifyInAPlaceOfItsAccount() throws Exception {
+    void fetchesForNotifyInAPlaceOfItsAccount() throws IOException {
+        Semaphore places = own.of(new AccountId(1));
         try (Socket socket = connect()) {
             send(
                     socket,
                     "a LOGIN anna secret\r\nb SELECT INBOX\r\nc NOTIFY SET (selected (MessageNew (ENVELOPE) MessageExpunge))\r\n");
             var _ = Loopback.readUntil(socket.getInputStream(), "c OK");
-            List<CommandPlaces.Place> all = IntStream.range(0, Shared.COMMANDS_AT_ONCE)
-                    .mapToObj(_ -> shared.places().take(new AccountId(1)))
-                    .toList();
+            places.acquireUninterruptibly(Shared.COMMANDS_AT_ONCE);
 
-            var told = new FutureTask<>(() -> Loopback.readUntil(socket.getInputStream(), "news"));
-            Thread.ofVirtual().start(told);
             node.fill(new AccountId(1), 1, _ -> "Subject: news\r\n\r\n");
 
-            assertThat(Deadline.endsWithin(Duration.ofSeconds(1), told)).isFalse();
-            all.forEach(CommandPlaces.Place::close);
-            assertThat(told.get()).contains("ENVELOPE");
+            Awaitility.await().atMost(Duration.ofSeconds(30)).until(places::hasQueuedThreads);
+            places.release(Shared.COMMANDS_AT_ONCE);
+            assertThat(Loopback.readUntil(socket.getInputStream(), "news")).contains("ENVELOPE");
         }
     }
 
