@@ -47,7 +47,11 @@ public final class WriteSet implements StateReader {
 
     /** The number of keys that are set or removed. */
     int size() {
-        return writes.values().stream().mapToInt(Map::size).sum();
+        int size = 0;
+        for (Map<byte[], ?> rows : writes.values()) {
+            size += rows.size();
+        }
+        return size;
     }
 
     /** Sets a key. */

@@ -39,7 +39,7 @@ import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One open RocksDB with a column family for each table. Counts its users: it ends when it was closed and the last one left. Safe for all threads. */
+/** One open RocksDB with a column family for each table. Counts its users: it ends when it was closed and the last one left. One thread at a time writes; all may read. */
 final class RocksDatabase {
     private static final Logger log = LoggerFactory.getLogger(RocksDatabase.class);
     private static final int CLOSED = -1;
@@ -54,6 +54,9 @@ final class RocksDatabase {
     /** Files go to the disk in such pieces while they are written. A flush would bring it 200 MB at once, and the Raft log would wait behind them (ADR 32). */
     private static final long WRITEBACK_BYTES = 1024 * 1024;
 
+    /** For the rows of some thousand accounts. */
+    private static final long RECENT_BYTES = 4 * 1024 * 1024;
+
     private final Path path;
     private final SpaceWait space;
     private final DBOptions options;
@@ -62,6 +65,7 @@ final class RocksDatabase {
     private final List<ColumnFamilyHandle> opened = new ArrayList<>();
     private final TableOptions tables;
     private final Lock writing = new ReentrantLock();
+    private final RecentRows recent = new RecentRows(RECENT_BYTES);
     private final MessageRepair repair;
     private final Upkeep upkeep;
     private final Manifest manifest;
@@ -145,13 +149,24 @@ final class RocksDatabase {
         return enter() ? Optional.of(new Held()) : Optional.empty();
     }
 
+    /** Lets the applying thread read a snapshot through a cache. Nothing may have been written since the snapshot. */
+    StateReader cached(StateReader snapshot) {
+        return recent.over(snapshot);
+    }
+
     /** Stores a write set in one batch. The log is fsynced, so the batch is not: what a crash takes is applied again. */
     void write(WriteSet writes) {
-        write(List.of(writes).iterator());
+        store(List.of(writes).iterator());
+        recent.written(writes);
     }
 
     /** The same for several sets. Only one of them needs to be on the heap at a time. */
     void write(Iterator<WriteSet> parts) {
+        recent.clear();
+        store(parts);
+    }
+
+    private void store(Iterator<WriteSet> parts) {
         writing.lock();
         try (WriteBatch batch = new WriteBatch();
                 WriteOptions unsynced = new WriteOptions()) {
@@ -182,6 +197,7 @@ final class RocksDatabase {
 
     /** Writes one row; does nothing once it is closed. */
     void put(Table table, byte[] key, byte[] value) {
+        recent.clear();
         var _ = use("written", false, () -> {
             space.run(() -> db.put(handle(table), key, value), this::hasRoom);
             return true;

@@ -310,7 +310,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         Entry decoded = CommandCodec.decode(entry);
         requireKnown(formats.neededFor(decoded));
         Effects effects = readState(state -> {
-            Effects computed = EntryApplier.compute(state, decoded, at.index());
+            Effects computed = EntryApplier.compute(database.cached(state), decoded, at.index());
             next = HistoryRows.write(computed.writes(), history, at, entry);
             database.write(computed.writes());
             return computed;
