@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -81,14 +82,16 @@ public final class Json {
     /** About how many octets a value takes in memory. */
     public static long weight(JsonNode value) {
         long octets = NODE_OCTETS;
-        if (value.isTextual()) {
-            octets += weight(value.textValue());
-        }
-        for (var field : value.properties()) {
-            octets += weight(field.getKey());
-        }
-        for (JsonNode element : value) {
-            octets += weight(element);
+        if (value instanceof TextNode text) {
+            octets += weight(text.textValue());
+        } else if (value instanceof ObjectNode object) {
+            for (var field : object.properties()) {
+                octets += weight(field.getKey()) + weight(field.getValue());
+            }
+        } else if (value instanceof ArrayNode array) {
+            for (JsonNode element : array) {
+                octets += weight(element);
+            }
         }
         return octets;
     }
