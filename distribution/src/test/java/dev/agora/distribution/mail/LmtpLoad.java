@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 
 /** Connections that deliver as fast as a server takes mail. */
 final class LmtpLoad {
@@ -16,16 +17,20 @@ final class LmtpLoad {
 
     /** Delivers to all accounts in turn, first to warm up and then for the figure. Throws when a message was refused. */
     static Load.Rate measure(Stage stage, Door server, int connections) throws Exception {
-        List<String> accounts = Stage.accounts();
-        return Load.measure(stage, connections, (first, goesOn) -> {
+        return Load.measure(stage, connections, sending(server, Stage.accounts(), stage.letters()::signed));
+    }
+
+    /** A connection that delivers to these accounts in turn; {@code letter} writes the message for an account. */
+    static Load.Caller sending(Door server, List<String> accounts, UnaryOperator<String> letter) {
+        return (first, goesOn) -> {
             try (LmtpSession session = new LmtpSession(server)) {
                 int number = first;
                 do {
                     String account = accounts.get(number++ % accounts.size());
-                    session.deliver(account, stage.letters().signed(account));
+                    session.deliver(account, letter.apply(account));
                 } while (goesOn.getAsBoolean());
             }
-        });
+        };
     }
 
     /** Gives a server that has just started one round that does not count: with the next warming up that makes about the minute which the bars are set for. */

@@ -23,6 +23,7 @@ public final class MailBenchmark {
             new Delivery(),
             new ClusterDelivery(),
             new LargeDelivery(),
+            new BesideCrowd(),
             new Commits(),
             new Notice(),
             new IdleMemory(),
