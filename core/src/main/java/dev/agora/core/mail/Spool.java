@@ -42,8 +42,9 @@ public final class Spool implements AutoCloseable {
     private static final int PIECE_BYTES = 64 * 1024;
     private static final int HEAD_BYTES = 16;
 
-    /** A thread that waits for a hanging disk keeps its carrier, and one that waits here does not. One for the process, as the carriers are (ADR 53). */
-    private static final Semaphore AT_THE_DISK = new Semaphore(8);
+    /** A thread that writes keeps its carrier, and one that waits here does not. So large messages leave a carrier to other sessions (ADR 53, ADR 127). */
+    private static final Semaphore AT_THE_DISK =
+            new Semaphore(Math.clamp(Runtime.getRuntime().availableProcessors() - 1, 1, 8), true);
 
     private final Supplier<Path> names;
     private final MessageDigest digest = Sha256.begin();

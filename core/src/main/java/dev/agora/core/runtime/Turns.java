@@ -1,10 +1,7 @@
 package dev.agora.core.runtime;
 
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -18,25 +15,23 @@ public final class Turns {
     /** The least wait after long work. A carrier looks for other threads only when it runs out of those it has just served; a shorter wait is over by then. */
     private static final long PAUSE_NANOS = 50_000;
 
-    private static final AtomicLongArray PROCESSORS =
-            free(Math.max(1, Runtime.getRuntime().availableProcessors() - 1), System.nanoTime());
+    private static final Ticker TICKER = Ticker.system();
+    private static final int PROCESSORS = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
+    private static final TurnQueue QUEUE = new TurnQueue(PROCESSORS, TICKER);
 
     /** An account stands in line once for each processor, however many threads it has. */
-    private static final Places IN_LINE = new Places(PROCESSORS.length());
+    private static final Places IN_LINE = new Places(PROCESSORS);
 
     /** The heap for each computation that runs. One may take tens of megabytes that nobody counts. */
     private static final long HEAP_OF_A_COMPUTATION = 128L << 20;
 
     /** Apart from {@link #IN_LINE}: a thread in its turn must not wait for one that sleeps until the next. */
     private static final ComputingPlaces COMPUTING = new ComputingPlaces(
-            Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_OF_A_COMPUTATION, 2, PROCESSORS.length() + 1),
-            Ticker.system());
+            Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_OF_A_COMPUTATION, 2, PROCESSORS + 1), TICKER);
 
     private static final ThreadLocal<Taker> TAKERS = ThreadLocal.withInitial(Taker::new);
 
-    private final AtomicLongArray free;
-    private final LongSupplier nanos;
-    private final LongConsumer waiting;
+    private final TurnQueue queue;
     private final Taker taker = TAKERS.get();
 
     /** The state of one thread. */
@@ -50,25 +45,18 @@ public final class Turns {
 
     /** Begins a turn. */
     public Turns() {
-        this(PROCESSORS, System::nanoTime, LockSupport::parkNanos);
-        taker.beganNanos = nanos.getAsLong();
+        this(QUEUE);
+        taker.beganNanos = TICKER.nanos();
     }
 
-    /**
-     * Goes on with the thread's turn, by any clock.
-     *
-     * @param free for each processor, when its next turn can begin
-     * @param waiting waits so many nanoseconds
-     */
-    Turns(AtomicLongArray free, LongSupplier nanos, LongConsumer waiting) {
-        this.free = free;
-        this.nanos = nanos;
-        this.waiting = waiting;
+    /** Goes on with the thread's turn, in any queue. */
+    Turns(TurnQueue queue) {
+        this.queue = queue;
     }
 
     /** Goes on with the thread's turn: for a loop that begins again and again within another one. */
     public static Turns inner() {
-        return new Turns(PROCESSORS, System::nanoTime, LockSupport::parkNanos);
+        return new Turns(QUEUE);
     }
 
     /** Says for whom this thread works from now on: an account, or any other key that is to count as one. Turns are shared between accounts, not between threads (ADR 117). */
@@ -100,11 +88,11 @@ public final class Turns {
 
     /** Pauses while it still has its place, for the next in line would take the carrier at once. */
     private static <T> T pausingIfLong(Supplier<T> computation) {
-        long begun = System.nanoTime();
+        long begun = TICKER.nanos();
         try {
             return computation.get();
         } finally {
-            if (System.nanoTime() - begun > TURN_NANOS) {
+            if (TICKER.nanos() - begun > TURN_NANOS) {
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }
@@ -118,57 +106,30 @@ public final class Turns {
         });
     }
 
-    /** So many processors, which are free from {@code now} on. */
-    static AtomicLongArray free(int processors, long now) {
-        AtomicLongArray free = new AtomicLongArray(processors);
-        for (int processor = 0; processor < processors; processor++) {
-            free.set(processor, now);
-        }
-        return free;
-    }
-
     /** Goes on; after 2 ms it waits for its next turn first. To be called often. */
     public void next() {
-        if (nanos.getAsLong() - taker.beganNanos > TURN_NANOS) {
+        if (TICKER.nanos() - taker.beganNanos > TURN_NANOS) {
             end();
         }
     }
 
-    /** Waits for the next turn. */
+    /** Waits for the next turn. A lane goes on at once. */
     public void end() {
-        if (isLane()) {
+        if (!isLane()) {
             awaitTurn();
-            return;
         }
-        Semaphore own = IN_LINE.of(taker.account);
-        own.acquireUninterruptibly();
-        try {
-            awaitTurn();
-        } finally {
-            own.release();
-        }
+        taker.beganNanos = TICKER.nanos();
     }
 
     private void awaitTurn() {
-        long now = nanos.getAsLong();
-        waiting.accept(Math.max(PAUSE_NANOS, reserve(now) - now));
-        taker.beganNanos = nanos.getAsLong();
-    }
-
-    /** Takes the earliest turn, and returns when it begins. */
-    private long reserve(long now) {
-        while (true) {
-            int earliest = 0;
-            for (int processor = 1; processor < free.length(); processor++) {
-                if (free.get(processor) - free.get(earliest) < 0) {
-                    earliest = processor;
-                }
-            }
-            long next = free.get(earliest);
-            long begin = next - now > 0 ? next : now;
-            if (free.compareAndSet(earliest, next, begin + TURN_NANOS)) {
-                return begin;
-            }
+        queue.leave();
+        Semaphore own = IN_LINE.of(taker.account);
+        own.acquireUninterruptibly();
+        try {
+            LockSupport.parkNanos(PAUSE_NANOS);
+            queue.enter();
+        } finally {
+            own.release();
         }
     }
 }

@@ -183,8 +183,8 @@ class SpoolTest {
 
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(writers)
-                            .filteredOn(writer -> writer.getState() == Thread.State.WAITING)
-                            .hasSize(12));
+                            .filteredOn(writer -> writer.getState() != Thread.State.WAITING)
+                            .hasSize(Math.clamp(Runtime.getRuntime().availableProcessors() - 1, 1, 8)));
         } finally {
             try (RandomAccessFile _ = new RandomAccessFile(pipe.toFile(), "rw")) {
                 await().atMost(Duration.ofSeconds(30))

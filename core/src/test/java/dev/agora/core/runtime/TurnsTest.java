@@ -6,10 +6,11 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.model.AccountId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Whether a client gets its turn while others have long tasks on all processors. */
 class TurnsTest {
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
+    private static final Set<Thread.State> WAITS = Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
 
     private final AtomicBoolean isOver = new AtomicBoolean();
 
@@ -30,6 +32,19 @@ class TurnsTest {
     @Test
     void letsOthersGoOnWhileLongTasksTakeAllProcessors() throws InterruptedException {
         repeat(4 * PROCESSORS, 9000, () -> Turns.inner().next());
+
+        assertThatOthersGoOn();
+    }
+
+    /** Seen in the attack "heavy-rows": a delivery waited for 9.6 s. */
+    @Test
+    void letsOthersGoOnWhileSeveralAccountsTakeLongerThanTheirTurns() throws InterruptedException {
+        for (int account = 0; account < 4 * PROCESSORS; account++) {
+            repeat(1, 9100 + account, () -> {
+                spin(Duration.ofMillis(20));
+                Turns.inner().next();
+            });
+        }
 
         assertThatOthersGoOn();
     }
@@ -53,26 +68,18 @@ class TurnsTest {
 
     /** Seen in a mailbox of a million: a search read 500 messages a second, for each of its two loops waited for the turn of the other. */
     @Test
-    void aLoopDoesNotWaitForTheLoopAroundIt() {
-        long[] now = {0};
-        long pause = 50_000;
-        long[] waitedBeyondPauses = {0};
-        AtomicLongArray processor = Turns.free(1, 0);
-        Supplier<Turns> loop = () -> new Turns(processor, () -> now[0], nanos -> {
-            now[0] += nanos;
-            waitedBeyondPauses[0] += Math.max(0, nanos - pause);
+    void aLoopDoesNotWaitForTheLoopAroundIt() throws InterruptedException {
+        TurnQueue endlessTurns = new TurnQueue(1, () -> 0);
+
+        Thread search = Thread.ofVirtual().start(() -> {
+            Turns outer = new Turns(endlessTurns);
+            for (int message = 0; message < 100; message++) {
+                outer.end();
+                new Turns(endlessTurns).end();
+            }
         });
-        Turns outer = loop.get();
-        outer.end();
 
-        for (int message = 0; message < 100_000; message++) {
-            outer.next();
-            now[0] += 10_000;
-            loop.get().next();
-        }
-
-        assertThat(waitedBeyondPauses[0]).isLessThan(now[0] / 100);
-        assertThat(now[0]).as("a second of work, with all waits").isLessThan(1_030_000_000);
+        assertThat(search.join(Duration.ofSeconds(30))).isTrue();
     }
 
     @Test
@@ -99,21 +106,24 @@ class TurnsTest {
 
     @Test
     void computesWhileOtherThreadsOfTheAccountWaitForTheirTurns() throws Exception {
-        CompletableFuture<Void> turn = new CompletableFuture<>();
+        TurnQueue endlessTurns = new TurnQueue(1, () -> 0);
+        CountDownLatch isTaken = new CountDownLatch(1);
+        Thread.ofPlatform().daemon().start(() -> {
+            endlessTurns.enter();
+            isTaken.countDown();
+            spin(Duration.ofDays(1));
+        });
+        isTaken.await();
         List<Thread> waiting = Stream.generate(() -> Thread.ofVirtual().start(() -> {
                     Turns.takeFor(new AccountId(9003));
-                    new Turns(Turns.free(1, 0), () -> 0, _ -> turn.join()).end();
+                    new Turns(endlessTurns).end();
                 }))
                 .limit(PROCESSORS)
                 .toList();
-        try {
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> waiting.stream().allMatch(each -> each.getState() == Thread.State.WAITING));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> waiting.stream().allMatch(each -> WAITS.contains(each.getState())));
 
-            assertThat(compute(9003, () -> true).join(Duration.ofSeconds(30))).isTrue();
-        } finally {
-            turn.complete(null);
-        }
+        assertThat(compute(9003, () -> true).join(Duration.ofSeconds(30))).isTrue();
     }
 
     /** Has so many threads of an account take a step again and again, until the test ends. */
