@@ -65,7 +65,7 @@ public final class EmailCodec {
                         row.getHeader().toByteArray(),
                         row.getOctets(),
                         Instant.ofEpochMilli(row.getReceivedMillis())),
-                Flags.of(row.getKeywordsList()),
+                Flags.ofRow(row.getKeywordsList()),
                 new StoredEmail.Changes(
                         new Position(row.getArrived()),
                         new Position(row.getCreated()),

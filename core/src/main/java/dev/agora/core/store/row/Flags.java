@@ -1,11 +1,11 @@
 package dev.agora.core.store.row;
 
 import dev.agora.core.model.Atom;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** Sets of flags: compared without case, system flags in their canonical spelling, {@code \Recent} never stored (RFC 9051 §2.3.2). */
 public final class Flags {
@@ -36,20 +36,31 @@ public final class Flags {
 
     /** An immutable set of these flags. */
     public static SortedSet<String> of(Collection<String> flags) {
-        TreeSet<String> set = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        for (String flag : flags) {
-            if (!flag.equalsIgnoreCase("\\Recent")) {
-                set.add(canonical(flag));
+        List<String> sorted = new ArrayList<>(flags);
+        sorted.sort(FlagSet.ORDER); // It is stable, and takes linear time for a set with a few more.
+        List<String> distinct = new ArrayList<>(sorted.size());
+        for (String flag : sorted) {
+            if (!flag.equalsIgnoreCase("\\Recent")
+                    && (distinct.isEmpty() || !flag.equalsIgnoreCase(distinct.getLast()))) {
+                distinct.add(canonical(flag));
             }
         }
-        return Collections.unmodifiableSortedSet(set);
+        return new FlagSet(distinct);
+    }
+
+    /** The set that was written to a row as this list. */
+    static SortedSet<String> ofRow(List<String> flags) {
+        return new FlagSet(flags);
     }
 
     /** A set and one flag more. */
     public static SortedSet<String> with(SortedSet<String> flags, String more) {
-        TreeSet<String> set = new TreeSet<>(flags);
-        set.add(more);
-        return Collections.unmodifiableSortedSet(set);
+        List<String> all = new ArrayList<>(flags);
+        int index = Collections.binarySearch(all, more, FlagSet.ORDER);
+        if (index < 0) {
+            all.add(-index - 1, more);
+        }
+        return new FlagSet(all);
     }
 
     /** A set without one flag. */
@@ -57,9 +68,9 @@ public final class Flags {
         if (!flags.contains(gone)) {
             return flags;
         }
-        TreeSet<String> set = new TreeSet<>(flags);
-        set.remove(gone);
-        return Collections.unmodifiableSortedSet(set);
+        List<String> left = new ArrayList<>(flags);
+        left.removeIf(gone::equalsIgnoreCase);
+        return new FlagSet(left);
     }
 
     /** The characters of those flags that are no system flags. */

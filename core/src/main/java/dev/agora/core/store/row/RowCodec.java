@@ -167,6 +167,6 @@ public final class RowCodec {
                         row.getUnread(),
                         row.getThreads(),
                         row.getUnreadThreads()),
-                Flags.of(row.getKeywordsList()));
+                Flags.ofRow(row.getKeywordsList()));
     }
 }
