@@ -2,8 +2,8 @@ package dev.agora.core.store.remote;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.agora.core.runtime.Caches;
+import dev.agora.core.store.row.RowKey;
 import dev.agora.core.store.row.Table;
-import java.nio.ByteBuffer;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,17 +18,14 @@ final class RowCache {
     /** What an entry costs beside its value. */
     private static final int ENTRY_OCTETS = 200;
 
-    private final Cache<Row, byte[]> rows = Caches.builder()
+    private final Cache<RowKey, byte[]> rows = Caches.builder()
             .maximumWeight(MOST_OCTETS)
-            .weigher((Row row, byte[] value) -> ENTRY_OCTETS + value.length)
+            .weigher((RowKey row, byte[] value) -> ENTRY_OCTETS + value.length)
             .build();
-
-    /** A table's key; the buffer is never changed. */
-    private record Row(Table table, ByteBuffer key) {}
 
     /** The value, null when it is not known. */
     byte @Nullable [] get(Table table, byte[] key) {
-        return UNCHANGING.contains(table) ? rows.getIfPresent(new Row(table, ByteBuffer.wrap(key))) : null;
+        return UNCHANGING.contains(table) ? rows.getIfPresent(new RowKey(table, key)) : null;
     }
 
     /** Another epoch has begun: an account that it lacks may have a successor with the same id. */
@@ -38,7 +35,7 @@ final class RowCache {
 
     void put(Table table, byte[] key, byte[] value) {
         if (UNCHANGING.contains(table)) {
-            rows.put(new Row(table, ByteBuffer.wrap(key)), value);
+            rows.put(new RowKey(table, key), value);
         }
     }
 }

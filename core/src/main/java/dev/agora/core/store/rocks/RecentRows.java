@@ -1,11 +1,12 @@
 package dev.agora.core.store.rocks;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.store.StateReader;
 import dev.agora.core.store.apply.WriteSet;
+import dev.agora.core.store.row.RowKey;
 import dev.agora.core.store.row.Table;
-import java.nio.ByteBuffer;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,27 +21,19 @@ final class RecentRows {
             EnumSet.of(Table.META, Table.FLOORS, Table.ACCOUNTS, Table.MAILBOXES, Table.MAILBOX_NAMES, Table.UID_MAPS);
 
     /** What a row costs beside its key and value. */
-    private static final int ROW_OCTETS = 160;
+    private static final int ROW_OCTETS = 200;
 
     /** Mailboxes with many keywords would push all other rows out. */
     private static final int LONGEST_ROW = 8 * 1024;
 
-    private final long mostOctets;
-
-    /** The least recently used first; empty = there is no such row. */
-    private final LinkedHashMap<Row, Optional<byte[]>> rows = new LinkedHashMap<>();
-
-    private long octets;
-
-    /** A table's key; the buffer is never changed. */
-    private record Row(Table table, ByteBuffer key) {
-        long octets(Optional<byte[]> value) {
-            return ROW_OCTETS + key.remaining() + (value.isPresent() ? value.get().length : 0L);
-        }
-    }
+    /** Empty = there is no such row. */
+    private final Cache<RowKey, Optional<byte[]>> rows;
 
     RecentRows(long mostOctets) {
-        this.mostOctets = mostOctets;
+        rows = Caches.builder()
+                .maximumWeight(mostOctets)
+                .weigher(RecentRows::octets)
+                .build();
     }
 
     /** Reads through this cache. {@code stored} must show all that was written so far. */
@@ -51,10 +44,12 @@ final class RecentRows {
                 if (!TABLES.contains(table)) {
                     return stored.get(table, key);
                 }
-                Row row = new Row(table, ByteBuffer.wrap(key));
-                Optional<byte[]> known = rows.get(row);
-                Optional<byte[]> value = known == null ? stored.find(table, key) : known;
-                keep(row, value);
+                RowKey row = new RowKey(table, key);
+                Optional<byte[]> value = rows.getIfPresent(row);
+                if (value == null) {
+                    value = stored.find(table, key);
+                    keep(row, value);
+                }
                 return value.orElse(null);
             }
 
@@ -73,23 +68,24 @@ final class RecentRows {
     /** To be called once the database has taken these writes. */
     void written(WriteSet writes) {
         for (Table table : TABLES) {
-            writes.writes(table).forEach((key, value) -> keep(new Row(table, ByteBuffer.wrap(key)), value));
+            writes.writes(table).forEach((key, value) -> keep(new RowKey(table, key), value));
         }
     }
 
     /** To be called before any other write. */
     void clear() {
-        rows.clear();
-        octets = 0;
+        rows.invalidateAll();
     }
 
-    private void keep(Row row, Optional<byte[]> value) {
-        boolean isKept = row.octets(value) <= LONGEST_ROW;
-        Optional<byte[]> former = isKept ? rows.putLast(row, value) : rows.remove(row);
-        octets += (isKept ? row.octets(value) : 0) - (former == null ? 0 : row.octets(former));
-        while (octets > mostOctets) {
-            var oldest = rows.pollFirstEntry();
-            octets -= oldest.getKey().octets(oldest.getValue());
+    private void keep(RowKey row, Optional<byte[]> value) {
+        if (octets(row, value) <= LONGEST_ROW) {
+            rows.put(row, value);
+        } else {
+            rows.invalidate(row);
         }
+    }
+
+    private static int octets(RowKey row, Optional<byte[]> value) {
+        return ROW_OCTETS + row.key().remaining() + (value.isPresent() ? value.get().length : 0);
     }
 }
