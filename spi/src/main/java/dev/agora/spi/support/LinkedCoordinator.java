@@ -96,7 +96,7 @@ public final class LinkedCoordinator implements Coordinator {
     // confined to the thread
     private int failures; // in a row, counting links that did not last
     private long openedNanos = System.nanoTime();
-    private @Nullable String lost;
+    private @Nullable String lost; // what began the gap; later failures show in the health
     private @Nullable String toldFault;
     private boolean gaveUp;
 
@@ -311,7 +311,7 @@ public final class LinkedCoordinator implements Coordinator {
         }
         CoordinatorException told = failure instanceof CoordinatorException known ? known : fault(failure);
         String reason = told.getMessage();
-        lost = reason;
+        lost = lost == null ? reason : lost;
         gaveUp = told.kind() == Kind.PERMANENT;
         window.shut(new CoordinatorException(
                 told.kind(),

@@ -138,6 +138,17 @@ class LinkedCoordinatorTest {
     }
 
     @Test
+    void namesWhatBeganAGapAlthoughDialsFailedAfterIt() {
+        coordinator.start();
+        onDial.add(CoordinatorException.passing("ABSENT", "nobody at home"));
+
+        onTend.add(CoordinatorException.passing("LOST", "the loop is cut"));
+
+        await().atMost(LIMIT).until(() -> !context.reporter().gaps().isEmpty());
+        assertThat(context.reporter().gaps()).singleElement().asString().endsWith("before, the loop is cut");
+    }
+
+    @Test
     void startsWithoutItsBackendAndHeals() {
         onDial.add(CoordinatorException.passing("ABSENT", "nobody at home"));
 
