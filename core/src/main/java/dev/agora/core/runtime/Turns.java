@@ -1,7 +1,5 @@
 package dev.agora.core.runtime;
 
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -10,22 +8,19 @@ import java.util.function.Supplier;
  * their turns, for each would wait for those of the others otherwise.
  */
 public final class Turns {
-    private static final long TURN_NANOS = 2_000_000;
+    private static final long TURN_NANOS = TurnQueue.TURN.toNanos();
 
-    /** The least wait after long work. A carrier looks for other threads only when it runs out of those it has just served; a shorter wait is over by then. */
-    private static final long PAUSE_NANOS = 50_000;
+    /** How long a thread runs before its first turn. Until then it holds up all who come after it, however little they want. */
+    private static final long GRACE_NANOS = 250_000;
 
     private static final Ticker TICKER = Ticker.system();
     private static final int PROCESSORS = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
     private static final TurnQueue QUEUE = new TurnQueue(PROCESSORS, TICKER);
 
-    /** An account stands in line once for each processor, however many threads it has. */
-    private static final Places IN_LINE = new Places(PROCESSORS);
-
     /** The heap for each computation that runs. One may take tens of megabytes that nobody counts. */
     private static final long HEAP_OF_A_COMPUTATION = 128L << 20;
 
-    /** Apart from {@link #IN_LINE}: a thread in its turn must not wait for one that sleeps until the next. */
+    /** Apart from {@link #QUEUE}, for a computation keeps its memory while it waits. */
     private static final ComputingPlaces COMPUTING = new ComputingPlaces(
             Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_OF_A_COMPUTATION, 2, PROCESSORS + 1), TICKER);
 
@@ -39,7 +34,8 @@ public final class Turns {
         /** The threads that work for no account count as one. */
         Object account = Turns.class;
 
-        long beganNanos;
+        long beganNanos = TICKER.nanos();
+        boolean takesTurns;
         boolean isComputing;
     }
 
@@ -86,14 +82,13 @@ public final class Turns {
         return !Thread.currentThread().isVirtual();
     }
 
-    /** Pauses while it still has its place, for the next in line would take the carrier at once. */
     private static <T> T pausingIfLong(Supplier<T> computation) {
         long begun = TICKER.nanos();
         try {
             return computation.get();
         } finally {
             if (TICKER.nanos() - begun > TURN_NANOS) {
-                LockSupport.parkNanos(PAUSE_NANOS);
+                TurnQueue.pause();
             }
         }
     }
@@ -106,9 +101,9 @@ public final class Turns {
         });
     }
 
-    /** Goes on; after 2 ms it waits for its next turn first. To be called often. */
+    /** Goes on, but waits for a turn after the first 0.25 ms, and then after each 2 ms. To be called often. */
     public void next() {
-        if (TICKER.nanos() - taker.beganNanos > TURN_NANOS) {
+        if (TICKER.nanos() - taker.beganNanos > (taker.takesTurns ? TURN_NANOS : GRACE_NANOS)) {
             end();
         }
     }
@@ -116,20 +111,16 @@ public final class Turns {
     /** Waits for the next turn. A lane goes on at once. */
     public void end() {
         if (!isLane()) {
-            awaitTurn();
+            taker.takesTurns = true;
+            queue.await(taker.account);
         }
         taker.beganNanos = TICKER.nanos();
     }
 
-    private void awaitTurn() {
-        queue.leave();
-        Semaphore own = IN_LINE.of(taker.account);
-        own.acquireUninterruptibly();
-        try {
-            LockSupport.parkNanos(PAUSE_NANOS);
-            queue.enter();
-        } finally {
-            own.release();
+    /** Says that this thread's work is done. Without this, the next in line notices that up to a millisecond later. */
+    public static void leave() {
+        if (TAKERS.get().takesTurns) {
+            QUEUE.leave();
         }
     }
 }

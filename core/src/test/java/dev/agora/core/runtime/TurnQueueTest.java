@@ -13,13 +13,14 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** When the next in line gets the only processor. */
+/** Who gets the only processor, and when. */
 class TurnQueueTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final AtomicLong now = new AtomicLong();
     private final TurnQueue queue = new TurnQueue(1, now::get);
     private final List<String> begun = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean goesOn = new AtomicBoolean();
     private final AtomicBoolean isOver = new AtomicBoolean();
 
     @AfterEach
@@ -28,37 +29,75 @@ class TurnQueueTest {
     }
 
     @Test
-    void beginsTurnsInTheOrderOfComingOnceTheRunningOneHasEnded() {
-        AtomicBoolean isDone = new AtomicBoolean();
-        begin("long", () -> {
-            compute(isDone::get);
+    void beginsFirstTurnsInTheOrderOfComing() {
+        hold("long", () -> {
             queue.leave();
             compute(isOver::get);
         });
-        standInLine("second");
-        standInLine("third");
+        standInLine("second", queue::leave);
+        standInLine("third", queue::leave);
         assertThat(begun).containsExactly("long");
 
-        isDone.set(true);
+        goesOn.set(true);
 
         awaitBegun("long", "second", "third");
     }
 
     @Test
-    void passesOverAThreadThatWaitsForItsClient() {
+    void prefersAnAccountThatHasHadNoTime() {
+        hold("eve", () -> work("eve", 1, 2));
+        standInLine("eve", () -> work("eve", 1, 2));
+        standInLine("ann", () -> work("ann", 1, 2));
+
+        goesOn.set(true);
+
+        awaitBegun("eve", "ann", "eve");
+    }
+
+    @Test
+    void sharesTimeRatherThanTurns() {
+        hold("eve", () -> work("eve", 2, 7));
+        standInLine("ann", () -> work("ann", 5, 2));
+
+        goesOn.set(true);
+
+        awaitBegun("eve", "ann", "ann", "ann", "ann", "eve", "ann");
+    }
+
+    @Test
+    void givesNoCreditForTheTimeBeforeAnAccountCame() {
+        begin("eve", () -> {
+            now.addAndGet(Duration.ofMillis(90).toNanos());
+            queue.await("eve");
+            begun.add("eve");
+            compute(goesOn::get);
+            work("eve", 2, 3);
+        });
+        awaitBegun("eve", "eve");
+        standInLine("ann", () -> work("ann", 3, 2));
+
+        goesOn.set(true);
+
+        awaitBegun("eve", "eve", "ann", "ann", "eve", "ann");
+    }
+
+    @Test
+    void passesOverEachThreadThatWaitsForItsClient() {
         CompletableFuture<Boolean> client = new CompletableFuture<>();
-        begin("waiting", client::join);
+        hold("slow", client::join);
+        standInLine("slow too", client::join);
+        standInLine("next", queue::leave);
 
-        var _ = start("next", queue::leave);
+        goesOn.set(true);
 
-        awaitBegun("waiting", "next");
+        awaitBegun("slow", "slow too", "next");
         client.complete(true);
     }
 
     @Test
     void passesOverAThreadThatSeemsToRunForEver() {
-        begin("hanging", () -> compute(isOver::get));
-        standInLine("next");
+        hold("hanging", queue::leave);
+        standInLine("next", queue::leave);
 
         now.set(TurnQueue.LONGEST_TURN.toNanos() + 1);
 
@@ -66,35 +105,59 @@ class TurnQueueTest {
     }
 
     @Test
-    void letsAnInterruptedThreadGoOn() {
-        begin("long", () -> compute(isOver::get));
+    void keepsAnInterruptForAfterTheWait() {
+        CompletableFuture<Boolean> isInterrupted = new CompletableFuture<>();
+        hold("long", queue::leave);
+        Thread next = start("next", () -> isInterrupted.complete(Thread.interrupted()));
+        next.interrupt();
+        await().atMost(PATIENCE).until(() -> next.getState() == Thread.State.TIMED_WAITING && !next.isInterrupted());
 
-        start("interrupted", queue::leave).interrupt();
+        goesOn.set(true);
 
-        awaitBegun("long", "interrupted");
+        assertThat(isInterrupted).succeedsWithin(PATIENCE).isEqualTo(true);
     }
 
-    private void begin(String name, Runnable turn) {
-        var _ = start(name, turn);
-        awaitBegun(name);
+    /** Takes the processor, and keeps it until the test goes on. */
+    private void hold(String account, Runnable then) {
+        begin(account, () -> {
+            compute(goesOn::get);
+            then.run();
+        });
     }
 
-    private void standInLine(String name) {
-        Thread thread = start(name, queue::leave);
+    private void begin(String account, Runnable turn) {
+        var _ = start(account, turn);
+        await().atMost(PATIENCE).until(() -> begun.contains(account));
+    }
+
+    private void standInLine(String account, Runnable turn) {
+        Thread thread = start(account, turn);
         await().atMost(PATIENCE)
                 .until(thread::getState, state -> state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING);
     }
 
-    private Thread start(String name, Runnable turn) {
+    private Thread start(String account, Runnable turn) {
         return Thread.ofPlatform().daemon().start(() -> {
-            queue.enter();
-            begun.add(name);
+            queue.await(account);
+            begun.add(account);
             turn.run();
         });
     }
 
-    private void awaitBegun(String... names) {
-        await().atMost(PATIENCE).until(() -> begun.equals(List.of(names)));
+    /** Uses so many turns, the first of which has begun. */
+    private void work(String account, int turns, int millisEach) {
+        for (int turn = 1; turn <= turns; turn++) {
+            now.addAndGet(Duration.ofMillis(millisEach).toNanos());
+            if (turn < turns) {
+                queue.await(account);
+                begun.add(account);
+            }
+        }
+        queue.leave();
+    }
+
+    private void awaitBegun(String... accounts) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(begun).containsExactly(accounts));
     }
 
     private void compute(BooleanSupplier isDone) {

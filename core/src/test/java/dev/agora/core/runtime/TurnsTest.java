@@ -59,6 +59,16 @@ class TurnsTest {
     }
 
     @Test
+    void letsOthersGoOnWhileOneAccountComputesAndManyTakeTurns() throws InterruptedException {
+        repeat(PROCESSORS - 1, 9007, () -> Turns.runWhole(() -> spin(Duration.ofDays(1))));
+        for (int account = 0; account < 4 * PROCESSORS; account++) {
+            repeat(1, 9200 + account, () -> Turns.inner().next());
+        }
+
+        assertThatOthersGoOn();
+    }
+
+    @Test
     void letsOthersGoOnBetweenTheComputationsOfTwoAccounts() throws InterruptedException {
         repeat(4 * PROCESSORS, 9005, () -> Turns.runWhole(() -> spin(Duration.ofMillis(5))));
         repeat(4 * PROCESSORS, 9006, () -> Turns.runWhole(() -> spin(Duration.ofMillis(5))));
@@ -104,16 +114,23 @@ class TurnsTest {
         await().atMost(Duration.ofSeconds(30)).until(() -> begun.get() == hogs.size());
     }
 
+    /** Seen beside 64 clients that listed 200 messages each: a delivery waited for all of them, several times. */
+    @Test
+    void hasACommandOfAMillisecondWaitForATurn() throws Exception {
+        TurnQueue taken = takenForEver();
+
+        Thread command = Thread.ofVirtual().start(() -> {
+            Turns turns = new Turns(taken);
+            spin(Duration.ofMillis(1));
+            turns.next();
+        });
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> WAITS.contains(command.getState()));
+    }
+
     @Test
     void computesWhileOtherThreadsOfTheAccountWaitForTheirTurns() throws Exception {
-        TurnQueue endlessTurns = new TurnQueue(1, () -> 0);
-        CountDownLatch isTaken = new CountDownLatch(1);
-        Thread.ofPlatform().daemon().start(() -> {
-            endlessTurns.enter();
-            isTaken.countDown();
-            spin(Duration.ofDays(1));
-        });
-        isTaken.await();
+        TurnQueue endlessTurns = takenForEver();
         List<Thread> waiting = Stream.generate(() -> Thread.ofVirtual().start(() -> {
                     Turns.takeFor(new AccountId(9003));
                     new Turns(endlessTurns).end();
@@ -124,6 +141,19 @@ class TurnsTest {
                 .until(() -> waiting.stream().allMatch(each -> WAITS.contains(each.getState())));
 
         assertThat(compute(9003, () -> true).join(Duration.ofSeconds(30))).isTrue();
+    }
+
+    /** A queue whose only processor is taken until the test ends. */
+    private TurnQueue takenForEver() throws InterruptedException {
+        TurnQueue queue = new TurnQueue(1, () -> 0);
+        CountDownLatch isTaken = new CountDownLatch(1);
+        Thread.ofPlatform().daemon().start(() -> {
+            queue.await("holder");
+            isTaken.countDown();
+            spin(Duration.ofDays(1));
+        });
+        isTaken.await();
+        return queue;
     }
 
     /** Has so many threads of an account take a step again and again, until the test ends. */

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.net;
 
 import dev.agora.core.runtime.FatalFailures;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.UncaughtFailures;
 import java.util.Queue;
@@ -47,6 +48,7 @@ final class SerialTasks {
                 guarded(task);
             }
         } while (waiting.decrementAndGet() > 0);
+        Turns.leave();
     }
 
     private void guarded(Runnable task) {
