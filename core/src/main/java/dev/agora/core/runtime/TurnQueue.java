@@ -124,7 +124,7 @@ final class TurnQueue {
     /** Ends this thread's turn, if it has one. */
     synchronized void leave() {
         end(Turn::isOwn);
-        admit();
+        admitWaiting();
     }
 
     /** The thread stands in line before its processor is given away, or two accounts would alternate however long their turns are. */
@@ -137,7 +137,7 @@ final class TurnQueue {
 
     /** Gives away the processors that have become free. Returns whether this turn is to look again. */
     private synchronized boolean isLookout(Turn own) {
-        admit();
+        admitWaiting();
         return own.equals(lookout);
     }
 
@@ -153,7 +153,7 @@ final class TurnQueue {
         }
     }
 
-    private void admit() {
+    private void admitWaiting() {
         long now = ticker.nanos();
         end(turn -> turn.isOver(now));
         while (running.size() < processors && !waiting.isEmpty()) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * by {@link Flags}; safe for all threads.
  */
 final class FlagSet extends AbstractSet<String> implements SortedSet<String> {
+    /** Part of the store's format: rows hold their flags in this order, and are read without sorting. */
     static final Comparator<String> ORDER = String.CASE_INSENSITIVE_ORDER;
 
     private final List<String> flags;

@@ -150,7 +150,7 @@ public record StoredMailbox(
         if (keywords.size() >= MOST_KEYWORDS || knows(more)) {
             return this;
         }
-        SortedSet<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        SortedSet<String> all = new TreeSet<>(FlagSet.ORDER);
         all.addAll(keywords);
         int left = boundsCharacters.getAsBoolean()
                 ? MOST_KEYWORD_CHARACTERS - Flags.keywordCharacters(keywords)

@@ -69,7 +69,7 @@ class RecentRowsTest {
 
         assertThat(IntStream.range(0, 100))
                 .filteredOn(account -> cached.get(Table.ACCOUNTS, Keys.number(account)) != null)
-                .hasSizeBetween(1, 3);
+                .hasSize(3);
     }
 
     private static void assertThatCacheAgrees(RocksDatabase database, Table table, byte[] key) {
