@@ -22,13 +22,12 @@ record MessagePortions(Store store, AccountId account, MailboxId mailbox) {
     /** See {@link MailService#messages}. */
     void visit(UidSet uids, Predicate<MessageRow> visitor) {
         UidSet left = uids;
-        Turns turns = new Turns();
         int size = PORTION;
         while (!left.isEmpty()) {
             UidSet portion = left.first(size);
             List<MessageRow> rows = store.read(reads -> read(reads, portion));
             for (MessageRow row : rows) {
-                turns.next();
+                Turns.next();
                 if (!visitor.test(row)) {
                     return;
                 }

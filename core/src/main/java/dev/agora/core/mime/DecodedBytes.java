@@ -40,7 +40,7 @@ final class DecodedBytes extends ByteSource {
         }
         for (int steps = (from - reached) / SKIPPED_AT_ONCE; steps > 0; steps--) {
             reached += decoder.read(null, 0, SKIPPED_AT_ONCE);
-            Turns.inner().next();
+            Turns.next();
         }
         reached += decoder.read(null, 0, from - reached);
         reached += decoder.read(target, offset, count);

@@ -60,12 +60,11 @@ public final class SortedRows {
         workspace.take(2L * Integer.BYTES * count);
         int[] source = IntStream.range(0, count).toArray();
         int[] target = new int[count];
-        Turns turns = new Turns();
         // A merge sort: the JDK sorts no array of int by a comparator.
         for (int width = 1; width < count; width *= 2) {
             for (int from = 0; from < count; from += 2 * width) {
                 if (from % ROWS_OF_A_TURN == 0) {
-                    turns.next();
+                    Turns.next();
                 }
                 merge(source, target, from, Math.min(count, from + width), Math.min(count, from + 2 * width));
             }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shares processors between accounts: the next turn goes to the account that has had the least time. A thread loses its processor when it parks, so a slow
- * client holds nobody up. Called by {@link Turns}; safe for all threads. Source: start-time fair queuing (Goyal, Vin and Cheng, 1996); ADR 128.
+ * client holds nobody up. Called by {@link TurnTaker}; safe for all threads. Source: start-time fair queuing (Goyal, Vin and Cheng, 1996); ADR 128.
  */
 final class TurnQueue {
     /** What a turn should take. */

@@ -4,15 +4,10 @@ import java.util.function.Supplier;
 
 /**
  * Has long tasks take turns, on all processors but one. A virtual thread keeps its processor until it waits, and the scheduler may prefer those who have just waited
- * to those who come anew, so loops over much mail would hold up all clients of the node. Made where a loop begins and used on its thread; loops within loops share
- * their turns, for each would wait for those of the others otherwise.
+ * to those who come anew, so loops over much mail would hold up all clients of the node. Time counts for the thread, however many loops it goes through. Safe for all
+ * threads; lanes never wait here. See ADR 128.
  */
 public final class Turns {
-    private static final long TURN_NANOS = TurnQueue.TURN.toNanos();
-
-    /** How long a thread runs before its first turn. Until then it holds up all who come after it, however little they want. */
-    private static final long GRACE_NANOS = 250_000;
-
     private static final Ticker TICKER = Ticker.system();
     private static final int PROCESSORS = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
     private static final TurnQueue QUEUE = new TurnQueue(PROCESSORS, TICKER);
@@ -24,40 +19,16 @@ public final class Turns {
     private static final ComputingPlaces COMPUTING = new ComputingPlaces(
             Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_OF_A_COMPUTATION, 2, PROCESSORS + 1), TICKER);
 
-    private static final ThreadLocal<Taker> TAKERS = ThreadLocal.withInitial(Taker::new);
+    private static final ThreadLocal<TurnTaker> TAKERS = ThreadLocal.withInitial(() -> new TurnTaker(QUEUE, TICKER));
 
-    private final TurnQueue queue;
-    private final Taker taker = TAKERS.get();
+    /** Bound while its thread holds one of the places. */
+    private static final ScopedValue<Boolean> IS_COMPUTING = ScopedValue.newInstance();
 
-    /** The state of one thread. */
-    private static final class Taker {
-        /** The threads that work for no account count as one. */
-        Object account = Turns.class;
-
-        long beganNanos = TICKER.nanos();
-        boolean takesTurns;
-        boolean isComputing;
-    }
-
-    /** Begins a turn. */
-    public Turns() {
-        this(QUEUE);
-        taker.beganNanos = TICKER.nanos();
-    }
-
-    /** Goes on with the thread's turn, in any queue. */
-    Turns(TurnQueue queue) {
-        this.queue = queue;
-    }
-
-    /** Goes on with the thread's turn: for a loop that begins again and again within another one. */
-    public static Turns inner() {
-        return new Turns(QUEUE);
-    }
+    private Turns() {}
 
     /** Says for whom this thread works from now on: an account, or any other key that is to count as one. Turns are shared between accounts, not between threads (ADR 117). */
     public static void takeFor(Object account) {
-        TAKERS.get().account = account;
+        TAKERS.get().takeFor(account);
     }
 
     /**
@@ -65,16 +36,11 @@ public final class Turns {
      * It must not wait for a client, for another node, or for a lock whose holder may compute.
      */
     public static <T> T whole(Supplier<T> computation) {
-        Taker taker = TAKERS.get();
-        if (taker.isComputing || isLane()) {
+        if (isLane() || IS_COMPUTING.isBound()) {
             return computation.get();
         }
-        taker.isComputing = true;
-        try {
-            return COMPUTING.run(taker.account, () -> pausingIfLong(computation));
-        } finally {
-            taker.isComputing = false;
-        }
+        return ScopedValue.where(IS_COMPUTING, true)
+                .call(() -> COMPUTING.run(TAKERS.get().account(), () -> pausingIfLong(computation)));
     }
 
     /** A lane holds no carrier, and must not wait for the work of clients. */
@@ -87,7 +53,7 @@ public final class Turns {
         try {
             return computation.get();
         } finally {
-            if (TICKER.nanos() - begun > TURN_NANOS) {
+            if (TICKER.nanos() - begun > TurnQueue.TURN.toNanos()) {
                 TurnQueue.pause();
             }
         }
@@ -101,26 +67,15 @@ public final class Turns {
         });
     }
 
-    /** Goes on, but waits for a turn after the first 0.25 ms, and then after each 2 ms. To be called often. */
-    public void next() {
-        if (TICKER.nanos() - taker.beganNanos > (taker.takesTurns ? TURN_NANOS : GRACE_NANOS)) {
-            end();
-        }
-    }
-
-    /** Waits for the next turn. A lane goes on at once. */
-    public void end() {
+    /** Goes on, but waits for a turn 0.25 ms after this thread's first call, and then after each 2 ms. To be called before each step of a loop. */
+    public static void next() {
         if (!isLane()) {
-            taker.takesTurns = true;
-            queue.await(taker.account);
+            TAKERS.get().next();
         }
-        taker.beganNanos = TICKER.nanos();
     }
 
     /** Says that this thread's work is done. Without this, the next in line notices that up to a millisecond later. */
     public static void leave() {
-        if (TAKERS.get().takesTurns) {
-            QUEUE.leave();
-        }
+        TAKERS.get().leave();
     }
 }

@@ -57,13 +57,12 @@ public final class Snippet {
                 .flatMap(words -> words.phrases().stream())
                 .filter(phrase -> phrase.size() <= MOST_OCTETS / 2) // No snippet could show a longer one.
                 .toList();
-        Turns turns = Turns.inner();
         List<int[]> marks = new ArrayList<>();
         int longest = phrases.stream().mapToInt(List::size).max().orElse(0);
         Iterator<Terms.Term> terms = Terms.stream(text).iterator();
         List<Terms.Term> ahead = new ArrayList<>();
         while (true) {
-            turns.next();
+            Turns.next();
             while (ahead.size() < longest && terms.hasNext()) {
                 ahead.add(terms.next());
             }

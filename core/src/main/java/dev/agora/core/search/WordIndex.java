@@ -344,7 +344,7 @@ final class WordIndex implements AutoCloseable {
         Semaphore place = phraseQueries.of(account);
         place.acquireUninterruptibly();
         try {
-            return find(account, all, searcher -> PhraseReader.inTurns(searcher, Turns.inner()::next))
+            return find(account, all, searcher -> PhraseReader.inTurns(searcher, Turns::next))
                     .found();
         } finally {
             place.release();

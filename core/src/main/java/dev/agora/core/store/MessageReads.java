@@ -141,10 +141,9 @@ public final class MessageReads {
             return uids;
         }
         UidSet.Builder passed = new UidSet.Builder();
-        Turns turns = Turns.inner();
         byte[] from = Keys.uid(account, mailbox, uids.first());
         state.scan(Table.UIDS, from, Keys.after(Keys.uid(account, mailbox, uids.last())), (key, email) -> {
-            turns.next();
+            Turns.next();
             if (emails.test(Keys.number(email))) {
                 passed.add(Keys.uidOf(key));
             }
@@ -166,7 +165,7 @@ public final class MessageReads {
     private UidSet lookUp(MailboxId mailbox, Consumer<Consumer<EmailId>> source) {
         UidSet.Builder uids = new UidSet.Builder();
         Portions<EmailId> portions = new Portions<>(WHOLE_ROWS, ids -> {
-            Turns.inner().next();
+            Turns.next();
             emails(ids)
                     .forEach(email -> email.in(mailbox)
                             .ifPresent(place -> uids.add(place.uid().value())));
@@ -354,10 +353,9 @@ public final class MessageReads {
         }
         UidSet.Builder changed = new UidSet.Builder();
         int[] left = {uids.size() / 2};
-        Turns turns = new Turns();
         Position end = new Position(Long.MAX_VALUE);
         boolean isAll = changedBetween(since, end, email -> {
-            turns.next();
+            Turns.next();
             email.in(mailbox).ifPresent(place -> changed.add(place.uid().value()));
             return left[0]-- > 0;
         });
@@ -371,10 +369,9 @@ public final class MessageReads {
     /** Those of {@code uids} whose messages were received within a range; empty when the range holds far more, so that reading them is cheaper. */
     public Optional<UidSet> receivedAmong(MailboxId mailbox, UidSet uids, TimeRange range) {
         Roaring64Bitmap listed = new Roaring64Bitmap();
-        Turns turns = new Turns();
         long[] left = {2L * uids.size()};
         list(Optional.of(mailbox)).latestFirst(range, row -> {
-            turns.next();
+            Turns.next();
             listed.addLong(row.email().value());
             return left[0]-- > 0;
         });
@@ -387,7 +384,7 @@ public final class MessageReads {
         // The list leaves out messages with \Deleted.
         UidSet.Builder deleted = new UidSet.Builder();
         emailsInTurns(mailbox, among(mailbox, Bit.DELETED, uids), (uid, email) -> {
-            turns.next();
+            Turns.next();
             if (range.contains(email.content().received())) {
                 deleted.add(uid.value());
             }

@@ -85,7 +85,6 @@ public final class FlagIndex {
     private final class Pass {
         private final UidSet unchanged;
         private final BiConsumer<Uid, String> visitor;
-        private final Turns turns = new Turns();
         private final PrimitiveIterator.OfLong known = uids.iterator();
         private final UidSet.Builder gathered = new UidSet.Builder();
         private final Map<String, Character> gatheredLists = new LinkedHashMap<>();
@@ -106,7 +105,7 @@ public final class FlagIndex {
 
         void visitKnownBelow(long end) {
             for (; ahead < end; ahead = nextKnown(), reached++) {
-                turns.next();
+                Turns.next();
                 Uid uid = new Uid(ahead);
                 if (unchanged.contains(uid)) {
                     visit(uid, lists.get(places[reached]));

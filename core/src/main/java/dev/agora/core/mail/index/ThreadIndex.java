@@ -78,7 +78,6 @@ public final class ThreadIndex {
         private final UidSet wanted;
         private final Workspace workspace;
         private final Consumer<Entry> visitor;
-        private final Turns turns = new Turns();
         private final List<Entry> gathered = new ArrayList<>();
         private boolean hasRoom = true;
         private long taken;
@@ -92,7 +91,7 @@ public final class ThreadIndex {
 
         void visitKnownBelow(long end) {
             for (; reached < entries.size() && entries.get(reached).uid.value() < end; reached++) {
-                turns.next();
+                Turns.next();
                 if (wanted.contains(entries.get(reached).uid)) {
                     visit(entries.get(reached));
                 }

@@ -114,7 +114,7 @@ public final class EmailQuery {
                 wanted.isEmpty() ? Optional.empty() : mail.read(account, view -> view.state(ChangeType.EMAIL));
         Map<EmailFilter, List<FoundEmails>> found = new HashMap<>();
         for (EmailFilter filter : wanted) {
-            Turns.inner().next();
+            Turns.next();
             List<FoundEmails> hits = find(account, filter);
             workspace.take(hits.stream().mapToLong(FoundEmails::heapOctets).sum());
             found.put(filter, hits);

@@ -61,7 +61,6 @@ public final class QueryRun {
     private final MailboxIndexes indexes;
     private final Workspace workspace;
     private final ThreadFlags threads;
-    private final Turns turns = new Turns();
 
     /** What is read on demand of the portion that is being visited. */
     private ReadAhead<EmailObject, Optional<EncodedSummary>> summaries;
@@ -211,7 +210,7 @@ public final class QueryRun {
 
     private void stored(Gathering results) {
         walk((email, thread) -> {
-            turns.next();
+            Turns.next();
             results.add(email.value(), thread.value());
             return results.wantsMore();
         });
@@ -222,7 +221,7 @@ public final class QueryRun {
         SortIndex order = indexes.of(() -> view.indexName(mailbox), listed, workspace)
                 .order(question.sort(), flagged().in(mailbox), uids -> sort(mailbox, uids));
         Portions<Long> portions = new Portions<>(Math.clamp(results.needed(), 1, EmailObject.PORTION), uids -> {
-            turns.next();
+            Turns.next();
             Map<Long, EmailObject> read = new HashMap<>();
             UidSet some = UidSet.of(uids.stream().mapToLong(Long::longValue).toArray());
             view.emails(mailbox, some, (uid, email) -> read.put(uid.value(), email));
@@ -297,7 +296,7 @@ public final class QueryRun {
     private void visitListed(Visitor visitor) {
         Portions<EmailId> portions = new Portions<>(EmailObject.PORTION, ids -> visit(view.emails(ids), visitor));
         walk((email, _) -> {
-            turns.next();
+            Turns.next();
             return !hits.mayFit(question.filter(), email) || portions.add(email);
         });
         portions.flush();
@@ -318,7 +317,7 @@ public final class QueryRun {
         boolean goesOn = true;
         for (place = 0; goesOn && place < emails.size(); place++) {
             EmailObject email = emails.get(place);
-            turns.next();
+            Turns.next();
             goesOn = late.contains(email.id().value()) || visitor.visit(email);
         }
         workspace.release(octets);
@@ -361,7 +360,7 @@ public final class QueryRun {
         if (!(read instanceof MessageRead.Found(var beginning, var _))) {
             return false;
         }
-        turns.next();
+        Turns.next();
         return Turns.whole(() -> HeaderBlock.of(beginning).fields().stream()
                 .filter(field -> field.name().equalsIgnoreCase(wanted.name()))
                 .map(HeaderField::value)

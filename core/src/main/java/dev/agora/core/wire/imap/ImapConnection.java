@@ -29,9 +29,6 @@ final class ImapConnection implements ConnectionHandler, Transport {
     /** How long a client may be silent after it logged in (RFC 9051 §5.4: at least 30 minutes). */
     private static final Duration IDLE = Duration.ofMinutes(30);
 
-    /** Quick commands take no turns by themselves, and one compressed read can hold a million of them. */
-    private static final int COMMANDS_PER_TURN = 100;
-
     private final Connection connection;
     private final ImapConfig settings;
     private final ImapServices services;
@@ -45,7 +42,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     private Runnable keepalive = () -> {};
     private Runnable loginDeadline = () -> {};
     private boolean isCompressed;
-    private int framesOfRead;
+    private boolean isAmidRead;
 
     ImapConnection(Connection connection, ImapConfig settings, ImapServices services, Shared shared) {
         this.connection = connection;
@@ -79,6 +76,10 @@ final class ImapConnection implements ConnectionHandler, Transport {
             if (frame.isEmpty()) {
                 break;
             }
+            if (isAmidRead) {
+                Turns.next(); // Quick commands take no turns by themselves, and one compressed read can hold a million.
+            }
+            isAmidRead = true;
             boolean wasSecure = connection.isSecure();
             boolean wasCompressed = isCompressed;
             take(frame.get());
@@ -88,15 +89,12 @@ final class ImapConnection implements ConnectionHandler, Transport {
                 return;
             }
             client.drain();
-            if (++framesOfRead % COMMANDS_PER_TURN == 0) {
-                Turns.inner().end();
-            }
         }
     }
 
     @Override
     public void readComplete() {
-        framesOfRead = 0;
+        isAmidRead = false;
         finishCommands();
         client.readComplete();
     }

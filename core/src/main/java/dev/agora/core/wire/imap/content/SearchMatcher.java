@@ -26,7 +26,6 @@ public final class SearchMatcher {
     private final SearchKey key;
     private final SearchContext context;
     private final Workspace workspace;
-    private final Turns turns = new Turns();
     private final IdentityHashMap<SequenceSet, SequenceSet> resolved = new IdentityHashMap<>();
     private final IdentityHashMap<SearchKey, TextHits> hitsOfKeys = new IdentityHashMap<>();
     private final Map<String, SearchText.Wanted> texts = new HashMap<>();
@@ -137,7 +136,7 @@ public final class SearchMatcher {
             long kept = text == null ? 0 : text.heapOctets();
             workspace.take(kept);
             try {
-                turns.next();
+                Turns.next();
                 if (text == null) {
                     text = new SearchText(content.get());
                 }

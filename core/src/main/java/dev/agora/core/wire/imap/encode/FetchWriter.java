@@ -125,7 +125,7 @@ public final class FetchWriter {
                 case FetchItem.BinarySize size -> binarySize(size, content.orElseThrow());
             }
             if (items.size() > FEW_ITEMS) {
-                Turns.inner().next();
+                Turns.next();
             }
         }
         if (!isFirst) {

@@ -26,7 +26,6 @@ final class ListCommand {
 
     private final Client client;
     private final MailboxWriter writer;
-    private final Turns turns = new Turns();
     private List<Metadata> metadata = List.of();
     private NavigableSet<String> names = new TreeSet<>();
 
@@ -83,7 +82,7 @@ final class ListCommand {
 
     private boolean isNamed(List<MailboxPattern> patterns, String name) {
         for (MailboxPattern pattern : patterns) {
-            turns.next();
+            Turns.next();
             if (pattern.matches(name)) {
                 return true;
             }

@@ -4,7 +4,6 @@ import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.content.MessageContent;
@@ -99,7 +98,6 @@ final class MessageSearch {
                 if (next.isEmpty() || !goesOn() || (isBehind && ticker.nanos() - begun > roundNanos)) {
                     return scope;
                 }
-                Turns.inner().end(); // Each read begins a turn of its own, and may be too short to end it.
             }
         }
     }

@@ -241,13 +241,12 @@ final class SelectedMailbox implements FlagIndex.Reader {
 
     /** The same for a visitor that may ask for their summaries and bytes. */
     void withContents(UidSet uids, Consumer<LazyMessage> visitor) {
-        Turns turns = new Turns();
         Portions<MessageRow> portions = new Portions<>(PORTION, rows -> {
             for (LazyMessage message : LazyMessage.of(client.mail, client.account(), rows)) {
                 if (client.connection.isClosing()) {
                     return false;
                 }
-                turns.next();
+                Turns.next();
                 visitor.accept(message);
                 client.drainWhenLarge();
             }

@@ -23,7 +23,6 @@ final class TextHints {
     private final WordSearch search;
     private final AccountId account;
     private final Workspace workspace;
-    private final Turns turns = new Turns();
     private final Map<Words, TextHits> known = new HashMap<>();
     private final boolean mayWait;
 
@@ -45,7 +44,7 @@ final class TextHints {
             return TextHits.UNKNOWN; // Not among the known answers, where it would look like an index that is behind.
         }
         return known.computeIfAbsent(text, asked -> {
-            turns.next();
+            Turns.next();
             boolean isCheap = asked.field() != Words.Field.BODY && asked.field() != Words.Field.TEXT;
             Duration wait = isCheap ? HEADER_WAIT : MESSAGE_WAIT;
             TextHits hits = search.holding(account, asked, mayWait ? wait : Duration.ZERO);

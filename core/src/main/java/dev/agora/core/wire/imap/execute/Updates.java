@@ -81,9 +81,8 @@ final class Updates {
     void tell(Manner manner) {
         MailboxView view = mailbox.view();
         boolean isComplete = false;
-        Turns turns = new Turns();
         while (!isComplete) {
-            turns.next();
+            Turns.next();
             Optional<MailboxChanges> changes = client.mail.changes(
                     client.account(),
                     mailbox.id(),

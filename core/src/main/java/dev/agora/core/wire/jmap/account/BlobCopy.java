@@ -5,6 +5,7 @@ import dev.agora.core.mail.Spool;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Json;
@@ -27,7 +28,7 @@ record BlobCopy(BlobAccess blobs) {
         ObjectNode copied = Json.object();
         ObjectNode notCopied = Json.object();
         for (String id : ids.stream().map(context::id).toList()) {
-            context.takeTurn();
+            Turns.next();
             try {
                 copied.put(id, copy(from, id, account, context));
             } catch (MethodError error) {

@@ -49,7 +49,7 @@ record BlobGet(BlobAccess blobs) {
         ArrayNode list = response.putArray("list");
         ArrayNode notFound = response.putArray("notFound");
         for (String id : ids) {
-            context.takeTurn();
+            Turns.next();
             blobs.open(account, id)
                     .ifPresentOrElse(
                             bytes -> {

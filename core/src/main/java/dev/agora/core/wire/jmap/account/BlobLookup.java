@@ -6,6 +6,7 @@ import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Capability;
@@ -60,7 +61,7 @@ final class BlobLookup {
                 view,
                 blob,
                 email -> objects.forEach((type, ids) -> {
-                    context.takeTurn();
+                    Turns.next();
                     ids(type, email)
                             .filter(ids::add)
                             .forEach(_ -> context.workspace().take(ID_OCTETS));

@@ -7,6 +7,7 @@ import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Ids;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Json;
@@ -74,7 +75,7 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
         }
         try (Spool content = context.mail().spool()) {
             for (JsonNode source : sources) {
-                context.takeTurn();
+                Turns.next();
                 Slice bytes = bytes(account, source, context);
                 if (content.octets() + bytes.size() > mostOctets) {
                     throw new MethodError("tooLarge", "a blob has at most " + mostOctets + " octets");

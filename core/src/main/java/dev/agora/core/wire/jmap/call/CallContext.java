@@ -38,7 +38,6 @@ public final class CallContext {
     private final Set<Capability> using;
     private final Map<String, String> createdIds = new HashMap<>();
     private final ArrayNode responses = Json.array();
-    private final Turns turns = new Turns();
     private String callId = "";
     /** The index of the present call's own response. What it did beside comes behind that. */
     private int place;
@@ -134,7 +133,7 @@ public final class CallContext {
         held += octets;
         boolean hasRoom = room.take(octets);
         if (hasRoom) {
-            takeTurn(); // A call must not wait with memory for which there is no room.
+            Turns.next(); // A call must not wait with memory for which there is no room.
         }
         return hasRoom;
     }
@@ -148,11 +147,6 @@ public final class CallContext {
     public void release(long octets) {
         held -= octets;
         var _ = room.take(-octets);
-    }
-
-    /** Lets other users' long tasks go first; to be called for each object of a call. */
-    public void takeTurn() {
-        turns.next();
     }
 
     /**

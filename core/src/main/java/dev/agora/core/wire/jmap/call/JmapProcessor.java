@@ -7,6 +7,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.NoRoomException;
 import dev.agora.core.runtime.Room;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.UncaughtFailures;
 import java.util.Collection;
@@ -66,7 +67,7 @@ public final class JmapProcessor {
     private ObjectNode process(JmapRequest request, CallContext context) {
         request.createdIds().ifPresent(ids -> ids.forEach(context::created));
         for (JmapRequest.Call call : request.calls()) {
-            context.takeTurn();
+            Turns.next();
             context.begin(call.id());
             try {
                 JmapMethod method = method(request, call);

@@ -7,6 +7,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.Turns;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -118,7 +119,7 @@ public final class SetCall {
     public void createEach(Creation creation) {
         Map<String, ObjectNode> left = new LinkedHashMap<>(creates);
         while (!left.isEmpty()) {
-            context.takeTurn();
+            Turns.next();
             String next = left.entrySet().stream()
                     .filter(entry -> !refersTo(entry.getValue(), left.keySet()))
                     .map(Map.Entry::getKey)

@@ -6,6 +6,7 @@ import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.GetMethod;
@@ -26,7 +27,7 @@ record EmailParse(BlobAccess blobs) {
         ArrayNode notParsable = Json.array();
         ArrayNode notFound = Json.array();
         for (String id : ids) {
-            context.takeTurn();
+            Turns.next();
             Optional<Slice> found = blobs.open(account, id);
             if (found.isEmpty()) {
                 notFound.add(id);

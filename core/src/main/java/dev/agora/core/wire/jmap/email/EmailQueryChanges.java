@@ -15,6 +15,7 @@ import dev.agora.core.model.Ids;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.runtime.NoRoomException;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
@@ -95,7 +96,7 @@ final class EmailQueryChanges {
         if (question.looksAtThreads()) {
             threads.addAll(threads(run.view(), changes.created(), changes, state));
             run.view().threads(threads, email -> {
-                context.takeTurn();
+                Turns.next();
                 context.workspace().take(CHANGE_OCTETS);
                 moved.add(email.id().value());
             });

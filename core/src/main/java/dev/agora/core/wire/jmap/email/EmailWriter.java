@@ -35,7 +35,6 @@ final class EmailWriter {
 
     private final Wanted wanted;
     private final CallContext context;
-    private final Turns turns = new Turns();
 
     /** Octets that are held for the message being written. */
     private long held;
@@ -65,7 +64,7 @@ final class EmailWriter {
     }
 
     private void set(ObjectNode json, HeaderProperty header, List<HeaderField> fields) {
-        turns.next(); // Thousands of properties may each go through thousands of fields.
+        Turns.next(); // Thousands of properties may each go through thousands of fields.
         hold(new TextNode(header.property()));
         json.set(header.property(), header.value(fields, this::hold));
     }

@@ -36,7 +36,6 @@ final class MailboxSelection {
     private final Comparator<MailboxObject> order;
     private final boolean sortsAsTree;
     private final boolean filtersAsTree;
-    private final Turns turns = Turns.inner();
 
     /** Names and the texts of the filter, each folded once and not for each pair. */
     private final Map<String, String> foldedTexts = new HashMap<>();
@@ -114,7 +113,7 @@ final class MailboxSelection {
     }
 
     private boolean fits(String property, JsonNode value, MailboxObject mailbox) {
-        turns.next();
+        Turns.next();
         return switch (property) {
             case "parentId" ->
                 value.isNull()
