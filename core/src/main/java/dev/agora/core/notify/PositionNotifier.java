@@ -64,6 +64,11 @@ public final class PositionNotifier {
         if (audience == null) {
             return;
         }
+        if (feed == Feed.LOG) {
+            audience.logged = position;
+        } else if (news.isEmpty() && !position.isAfter(audience.logged)) {
+            return; // The usual case on a leader, which applies a write before it hears of the commit.
+        }
         if (!news.isEmpty()) {
             audience.news.add(new Move(news, position));
         }
@@ -192,6 +197,9 @@ public final class PositionNotifier {
         private final List<Telling> tellings = new CopyOnWriteArrayList<>();
         private final AwaitedMoves news;
         private final AwaitedMoves overtaken;
+
+        /** The log has told of all up to here. Set by the applying thread. */
+        private volatile Position logged = Position.NONE;
 
         Audience(AccountId account) {
             news = new AwaitedMoves(account, applied, executor, this::tell);

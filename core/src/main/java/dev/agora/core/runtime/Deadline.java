@@ -5,15 +5,17 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
  * Bounds a wait, or a whole exchange over blocking sockets. A socket's own timeout bounds one read: it does not end a write to a peer that reads nothing, nor an answer
- * that comes a byte at a time. Stateless.
+ * that comes a byte at a time. Safe for all threads.
  */
 public final class Deadline {
+    private static final Ticker TICKER = Ticker.system();
+    private static final SharedTimer TIMER = new SharedTimer();
+
     private Deadline() {}
 
     /** Writes to sockets and reads from them. */
@@ -64,9 +66,13 @@ public final class Deadline {
     }
 
     /** Waits for a future to succeed or fail; false when it has done neither in time, or the caller is interrupted. */
-    public static boolean endsWithin(Duration limit, Future<?> future) {
+    public static boolean endsWithin(Duration limit, CompletableFuture<?> future) {
+        long begun = TICKER.nanos();
         try {
-            future.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            if (!future.isDone() && Thread.currentThread().isVirtual() && limit.compareTo(SharedTimer.PERIOD) > 0) {
+                CompletableFuture.anyOf(future, TIMER.expiry()).get();
+            }
+            future.get(limit.toNanos() - (TICKER.nanos() - begun), TimeUnit.NANOSECONDS);
             return true;
         } catch (ExecutionException | TimeoutException unsuccessful) {
             return future.isDone(); // The future keeps its failure for the caller.

@@ -72,6 +72,33 @@ class PositionNotifierTest {
     }
 
     @Test
+    void spendsNothingOnPositionsThatTheLogHasPassed() {
+        listen();
+        store.apply(20);
+        notifier.advance(ACCOUNT, EMAIL, new Position(20), Feed.LOG);
+        run();
+
+        notifier.advance(ACCOUNT, EMAIL, new Position(10), Feed.OWN);
+
+        assertThat(tasks).isEmpty();
+        assertThat(told).containsExactly("[EMAIL]@20");
+    }
+
+    @Test
+    void tellsOfAPositionAboveTheLogsAndBelowOneThatNeverComes() {
+        listen();
+        store.apply(20);
+        notifier.advance(ACCOUNT, EMAIL, new Position(10), Feed.LOG);
+        notifier.advance(ACCOUNT, EMAIL, new Position(1_000_000), Feed.BUS);
+        run();
+
+        notifier.advance(ACCOUNT, EMAIL, new Position(20), Feed.OWN);
+        run();
+
+        assertThat(told).containsExactly("[EMAIL]@10", "[EMAIL]@20");
+    }
+
+    @Test
     void rereadsBelowAPositionThatNeverComes() {
         listen();
         notifier.advance(ACCOUNT, EMAIL, new Position(1_000_000), Feed.BUS);

@@ -8,11 +8,16 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Exchanges that end, fail, and never would end. */
+/** Exchanges and waits that end, fail, and never would end. */
 final class DeadlineTest {
     private static final Duration LONG = Duration.ofHours(1);
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
     void givesWhatCameOfAnExchange() throws IOException {
@@ -39,6 +44,30 @@ final class DeadlineTest {
 
         assertThatIOException().isThrownBy(() -> Deadline.within(LONG, DeadlineTest::writeForEver));
         assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 10, 60, 200})
+    void givesUpAFutureNoSoonerThanItsLimit(int millis) throws Exception {
+        Ticker ticker = Ticker.system();
+        Duration limit = Duration.ofMillis(millis);
+        long begun = ticker.nanos();
+
+        assertThat(Deadline.within(PATIENCE, () -> Deadline.endsWithin(limit, new CompletableFuture<>())))
+                .isFalse();
+        assertThat(Duration.ofNanos(ticker.nanos() - begun)).isBetween(limit, PATIENCE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 200})
+    void seesAFutureSucceedOrFail(int afterMillis) throws Exception {
+        var succeeding = new CompletableFuture<Boolean>().completeOnTimeout(true, afterMillis, TimeUnit.MILLISECONDS);
+        assertThat(Deadline.within(PATIENCE, () -> Deadline.endsWithin(LONG, succeeding)))
+                .isTrue();
+
+        var failing = new CompletableFuture<Boolean>().orTimeout(afterMillis, TimeUnit.MILLISECONDS);
+        assertThat(Deadline.within(PATIENCE, () -> Deadline.endsWithin(LONG, failing)))
+                .isTrue();
     }
 
     private static int writeForEver() throws IOException {

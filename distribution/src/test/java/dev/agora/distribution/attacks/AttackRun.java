@@ -132,13 +132,13 @@ public final class AttackRun {
     private static List<String> watch(Attack attack, List<Attacker> attackers, Bystander bystander) throws Exception {
         CountDownLatch stop = new CountDownLatch(1);
         FutureTask<Optional<String>> work = new FutureTask<>(() -> bystander.workUntil(stop));
-        Thread.ofPlatform().daemon().name("bystander").start(work);
+        Thread working = Thread.ofPlatform().daemon().name("bystander").start(work);
         List<String> harms = new ArrayList<>(attackers.stream()
                 .gather(Gatherers.mapConcurrent(attackers.size(), attacker -> failureOf(attack, attacker)))
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList());
-        var _ = Deadline.endsWithin(AFTERMATH, work);
+        var _ = Deadline.endsWithin(AFTERMATH, working);
         stop.countDown();
         work.get().ifPresent(harms::addFirst);
         return harms;

@@ -19,20 +19,19 @@ import java.util.concurrent.CompletionStage;
 final class LogDestination implements OperationBatcher.Destination {
     private final ReplicatedLog log;
     private final Sources sources;
-    private final DeliveryStream stream = new DeliveryStream();
+    private final EntryStream stream;
 
     /** @param sources their clock gives the time of commands; nothing is written unless it is confirmed */
-    LogDestination(ReplicatedLog log, Sources sources) {
+    LogDestination(ReplicatedLog log, EntryStream stream, Sources sources) {
         this.log = log;
+        this.stream = stream;
         this.sources = sources;
     }
 
     @Override
     public CompletionStage<List<CommitOutcome<Applied>>> send(List<OperationRecord> operations) {
-        // The client of any other command may wait to read it on a follower.
-        boolean isStream =
-                stream.goesOn(sources.ticker().nanos()) && operations.stream().allMatch(OperationRecord::hasDeliver);
-        Duration next = isStream ? DeliveryStream.GAP : Duration.ZERO;
+        boolean hasCommands = !operations.stream().allMatch(OperationRecord::hasDeliver);
+        Duration next = stream.goesOn(sources.ticker().nanos(), hasCommands) ? EntryStream.GAP : Duration.ZERO;
         log.expectMoreWithin(next);
         // With a time that is only guessed, the next entry could forget what this one remembers.
         CompletionStage<CommitOutcome<byte[]>> entry = sources.clock()

@@ -8,6 +8,7 @@ import dev.agora.core.model.OperationId;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.Store;
@@ -23,9 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -79,9 +77,11 @@ public final class OperationWriter implements AutoCloseable {
         this.store = store;
         this.times = times;
         this.sources = sources;
-        this.toLog = new OperationBatcher(new LogDestination(log, sources), lane, sources.ticker());
+        EntryStream stream = new EntryStream(sources.ticker().nanos());
+        this.toLog = new OperationBatcher(new LogDestination(log, stream, sources), lane, sources.ticker());
         LeaderDestination.serve(rpc, (caller, operations) -> {
             forwarded.accept(caller);
+            stream.forwarded(sources.ticker().nanos());
             return toLog.submit(operations);
         });
     }
@@ -356,16 +356,16 @@ public final class OperationWriter implements AutoCloseable {
     }
 
     private <T> CommitOutcome<T> await(CompletionStage<CommitOutcome<T>> stage, long deadline) {
-        try {
-            return stage.toCompletableFuture().get(Math.max(0, remaining(deadline)), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException failed) {
-            return new CommitOutcome.Unknown<>("the log failed: " + failed.getCause());
-        } catch (TimeoutException late) {
-            return new CommitOutcome.Unknown<>("the log did not answer in time");
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return new CommitOutcome.Unknown<>("interrupted while the log was asked");
+        CompletableFuture<CommitOutcome<T>> outcome = stage.toCompletableFuture();
+        if (!Deadline.endsWithin(Duration.ofNanos(remaining(deadline)), outcome)) {
+            return new CommitOutcome.Unknown<>(
+                    Thread.currentThread().isInterrupted()
+                            ? "interrupted while the log was asked"
+                            : "the log did not answer in time");
         }
+        return outcome.isCompletedExceptionally()
+                ? new CommitOutcome.Unknown<>("the log failed: " + outcome.exceptionNow())
+                : outcome.resultNow();
     }
 
     private Operation operation(Command command) {

@@ -70,6 +70,7 @@ class OperationBatcherTest {
         batcher = new OperationBatcher(
                 new LogDestination(
                         log,
+                        new EntryStream(0),
                         new Sources(
                                 new WallClock() {
                                     @Override

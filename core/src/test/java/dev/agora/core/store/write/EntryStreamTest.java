@@ -6,16 +6,16 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** When the leader counts on another entry. */
-class DeliveryStreamTest {
-    private static final Duration PAUSE = DeliveryStream.GAP.plusNanos(1);
+class EntryStreamTest {
+    private static final Duration PAUSE = EntryStream.GAP.plusNanos(1);
 
-    private final DeliveryStream stream = new DeliveryStream();
+    private final EntryStream stream = new EntryStream(0);
     private long nowNanos;
 
     @Test
     void beginsOnlyAfterManyCloseEntries() {
-        assertThat(submit(DeliveryStream.SHORTEST, DeliveryStream.GAP)).isFalse();
-        assertThat(submit(1, DeliveryStream.GAP)).isTrue();
+        assertThat(submit(EntryStream.SHORTEST, EntryStream.GAP)).isFalse();
+        assertThat(submit(1, EntryStream.GAP)).isTrue();
     }
 
     @Test
@@ -38,12 +38,24 @@ class DeliveryStreamTest {
         assertThat(held).isLessThan(100);
     }
 
+    @Test
+    void takesCommandsOnlyWhileNoOtherNodeForwardsWrites() {
+        submit(10_000, Duration.ZERO);
+        assertThat(stream.goesOn(nowNanos, true)).isTrue();
+
+        stream.forwarded(nowNanos);
+        assertThat(stream.goesOn(nowNanos, true)).isFalse();
+        assertThat(submit(2, Duration.ZERO)).as("deliveries").isTrue();
+
+        assertThat(stream.goesOn(nowNanos, true)).isTrue();
+    }
+
     /** Each entry takes a second, which is no pause. */
     private boolean submit(int entries, Duration apart) {
         boolean goesOn = false;
         for (int entry = 0; entry < entries; entry++) {
             nowNanos += apart.toNanos();
-            goesOn = stream.goesOn(nowNanos);
+            goesOn = stream.goesOn(nowNanos, false);
             nowNanos += Duration.ofSeconds(1).toNanos();
             stream.ended(nowNanos);
         }
