@@ -58,6 +58,10 @@ public final class PositionNotifier {
         if (types.isEmpty() || cut.contains(feed)) {
             return;
         }
+        if (feed != Feed.LOG && hasLogTold(account, position)) {
+            late.incrementAndGet(feed.ordinal());
+            return;
+        }
         Set<ChangeType> news = firstFeed.advance(account, types, position);
         (news.isEmpty() ? late : first).incrementAndGet(feed.ordinal());
         Audience audience = listeners.get(account);
@@ -66,8 +70,6 @@ public final class PositionNotifier {
         }
         if (feed == Feed.LOG) {
             audience.logged = position;
-        } else if (news.isEmpty() && !position.isAfter(audience.logged)) {
-            return; // The usual case on a leader, which applies a write before it hears of the commit.
         }
         if (!news.isEmpty()) {
             audience.news.add(new Move(news, position));
@@ -75,6 +77,12 @@ public final class PositionNotifier {
         if (!news.equals(types) && heard(account).isAfter(position)) {
             audience.overtaken.add(new Move(types, position));
         }
+    }
+
+    /** The other feeds name each type that a command may change, so they would tell of most writes again. To be asked before the position is noted as brought. */
+    private boolean hasLogTold(AccountId account, Position position) {
+        Audience audience = listeners.get(account);
+        return audience != null && !position.isAfter(audience.logged);
     }
 
     /** A later position stands in for an earlier one only once it is served: one of another cluster with the same key never is. May block. */

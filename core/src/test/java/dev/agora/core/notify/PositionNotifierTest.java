@@ -72,13 +72,14 @@ class PositionNotifierTest {
     }
 
     @Test
-    void spendsNothingOnPositionsThatTheLogHasPassed() {
+    void believesTheLogAboutTheTypesOfPositionsThatItHasPassed() {
         listen();
         store.apply(20);
         notifier.advance(ACCOUNT, EMAIL, new Position(20), Feed.LOG);
         run();
 
         notifier.advance(ACCOUNT, EMAIL, new Position(10), Feed.OWN);
+        notifier.advance(ACCOUNT, EnumSet.of(ChangeType.EMAIL, ChangeType.THREAD), new Position(20), Feed.BUS);
 
         assertThat(tasks).isEmpty();
         assertThat(told).containsExactly("[EMAIL]@20");
