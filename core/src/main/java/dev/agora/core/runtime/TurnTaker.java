@@ -13,19 +13,14 @@ final class TurnTaker {
     /** The threads that work for no account count as one. */
     private Object account = TurnTaker.class;
 
-    private Phase phase = Phase.BEFORE_FIRST_STEP;
     private long dueNanos;
+    private boolean hasHadTurn;
 
-    private enum Phase {
-        /** This time does not count, for most of it is spent waiting for other nodes. */
-        BEFORE_FIRST_STEP,
-        IN_GRACE,
-        IN_TURNS
-    }
-
+    /** The grace begins now. */
     TurnTaker(TurnQueue queue, Ticker ticker) {
         this.queue = queue;
         this.ticker = ticker;
+        this.dueNanos = ticker.nanos() + GRACE.toNanos();
     }
 
     Object account() {
@@ -36,14 +31,10 @@ final class TurnTaker {
         account = whom;
     }
 
-    /** Comes before each step of the thread's work, and waits when a turn is due. */
+    /** Waits when a turn is due. Time that the thread has spent waiting counts too: the JDK does not tell a virtual thread's processor time. */
     void next() {
-        long now = ticker.nanos();
-        if (phase == Phase.BEFORE_FIRST_STEP) {
-            phase = Phase.IN_GRACE;
-            dueNanos = now + GRACE.toNanos();
-        } else if (now - dueNanos > 0) {
-            phase = Phase.IN_TURNS;
+        if (ticker.nanos() - dueNanos > 0) {
+            hasHadTurn = true;
             queue.await(account);
             dueNanos = ticker.nanos() + TurnQueue.TURN.toNanos();
         }
@@ -51,7 +42,7 @@ final class TurnTaker {
 
     /** Ends the thread's turn, if it has one. */
     void leave() {
-        if (phase == Phase.IN_TURNS) {
+        if (hasHadTurn) {
             queue.leave();
         }
     }

@@ -67,7 +67,7 @@ public final class Turns {
         });
     }
 
-    /** Goes on, but waits for a turn 0.25 ms after this thread's first call, and then after each 2 ms. To be called before each step of a loop. */
+    /** Goes on, but waits for a turn 0.25 ms after this thread first used this class, and then after each 2 ms. To be called often. */
     public static void next() {
         if (!isLane()) {
             TAKERS.get().next();

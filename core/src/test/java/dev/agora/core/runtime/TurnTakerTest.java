@@ -17,16 +17,13 @@ class TurnTakerTest {
     private final TurnTaker taker = new TurnTaker(new TurnQueue(1, looks::incrementAndGet), now::get);
 
     @Test
-    void doesNotCountTheTimeBeforeTheFirstStep() {
-        assertThat(asksAfter(Duration.ofSeconds(1))).isFalse();
-        assertThat(asksAfter(TurnTaker.GRACE)).isFalse();
+    void countsALongFirstStep() {
+        assertThat(asksAfter(TurnTaker.GRACE.plusNanos(1))).isTrue();
     }
 
     /** Seen beside 64 JMAP clients: each loop of a request was too short for a turn. */
     @Test
     void addsUpShortSteps() {
-        taker.next();
-
         assertThat(asksAfter(Duration.ofNanos(100_000))).isFalse();
         assertThat(asksAfter(Duration.ofNanos(100_000))).isFalse();
         assertThat(asksAfter(Duration.ofNanos(100_000))).isTrue();
@@ -34,7 +31,6 @@ class TurnTakerTest {
 
     @Test
     void usesUpATurnBeforeItAsksForTheNext() {
-        taker.next();
         assertThat(asksAfter(Duration.ofMillis(1))).isTrue();
 
         assertThat(asksAfter(TurnQueue.TURN)).isFalse();
@@ -43,7 +39,6 @@ class TurnTakerTest {
 
     @Test
     void tellsTheQueueOfItsEndOnlyAfterATurn() {
-        taker.next();
         assertThat(callsQueue(taker::leave)).isFalse();
         assertThat(asksAfter(Duration.ofMillis(1))).isTrue();
 

@@ -1,6 +1,9 @@
 package dev.agora.distribution.mail;
 
 import dev.agora.distribution.Imap;
+import dev.agora.distribution.Jmap;
+import dev.agora.distribution.NodeProcess;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +19,13 @@ final class BesideCrowd implements Row {
     private static final int LARGE_BYTES = 1_000_000;
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final double P99 = 0.99;
+    private static final String COMMAND = "another user's `FETCH` meanwhile";
+    private static final String DELIVERY = "a delivery to that user meanwhile";
+    private static final int PAGE = 50;
+    private static final String NEWEST = """
+            ["Email/query",{"accountId":"%1$s","limit":%2$d},"0"],
+            ["Email/get",{"accountId":"%1$s","#ids":{"resultOf":"0","name":"Email/query","path":"/ids"},
+            "properties":["from","subject","receivedAt","keywords","preview"]},"1"]""";
 
     private static final String QUIET = Stage.accounts().getLast();
     private static final List<String> OTHERS =
@@ -33,20 +43,35 @@ final class BesideCrowd implements Row {
 
     private record Waits(String crowd, double perSecond, Times command, Times delivery) {}
 
+    /** Readers come first, for the senders fill the mailboxes. */
     @Override
     public List<Figure> measure(Stage stage) throws Exception {
-        List<Waits> ofDovecot = waits(stage, stage.dovecot());
-        List<Waits> ofAgora = waits(stage, Stage.door(stage.agora(1).getFirst()));
+        Door dovecot = stage.dovecot();
+        List<Waits> ofDovecot = new ArrayList<>(besideReaders(stage, dovecot));
+        ofDovecot.addAll(besideSenders(stage, dovecot));
+        NodeProcess node = stage.agora(1).getFirst();
+        Door agora = Stage.door(node);
+        List<Waits> ofAgora = new ArrayList<>(besideReaders(stage, agora));
+        Waits ofJmap = beside(stage, agora, "list " + PAGE + " messages by JMAP", listing(node));
+        ofAgora.addAll(besideSenders(stage, agora));
         List<Figure> figures = new ArrayList<>();
         for (int index = 0; index < ofAgora.size(); index++) {
             Waits theirs = ofDovecot.get(index);
             Waits ours = ofAgora.get(index);
-            String crowd = CLIENTS + " clients " + ours.crowd;
-            figures.add(Figure.of(crowd, "/s", theirs.perSecond, ours.perSecond, Bar.NONE));
-            figures.add(figure("another user's `FETCH` meanwhile", theirs.command, ours.command));
-            figures.add(figure("a delivery to that user meanwhile", theirs.delivery, ours.delivery));
+            figures.add(
+                    Figure.of(CLIENTS + " clients " + ours.crowd, "/s", theirs.perSecond, ours.perSecond, Bar.NONE));
+            figures.add(figure(COMMAND, theirs.command, ours.command));
+            figures.add(figure(DELIVERY, theirs.delivery, ours.delivery));
         }
+        figures.add(Figure.of(CLIENTS + " clients " + ofJmap.crowd, "/s", Double.NaN, ofJmap.perSecond, Bar.NONE));
+        figures.add(figure(COMMAND, ofJmap.command));
+        figures.add(figure(DELIVERY, ofJmap.delivery));
         return figures;
+    }
+
+    private static Figure figure(String what, Times ours) {
+        String remark = "p50 " + Figure.number(ours.median()) + " ms, the longest " + Figure.number(ours.at(1)) + " ms";
+        return new Figure(what + ", p99", "ms", Double.NaN, ours.at(P99), Bar.NONE, remark);
     }
 
     private static Figure figure(String what, Times theirs, Times ours) {
@@ -60,15 +85,18 @@ final class BesideCrowd implements Row {
         return new Figure(what + ", p99", "ms", theirs.at(P99), ours.at(P99), Bar.NONE, remark);
     }
 
-    /** Readers come first, for the senders fill the mailboxes. */
-    private static List<Waits> waits(Stage stage, Door server) throws Exception {
+    private static List<Waits> besideReaders(Stage stage, Door server) throws Exception {
         for (String account : Stage.accounts()) {
             LmtpLoad.fill(server, account, MESSAGES, _ -> stage.letters().signed(account));
         }
-        Letters letters = stage.letters();
         return List.of(
                 beside(stage, server, "list " + MESSAGES + " messages", asking(server, "FETCH 1:* (FLAGS ENVELOPE)")),
-                beside(stage, server, "download " + MESSAGES + " messages", asking(server, "FETCH 1:* BODY.PEEK[]")),
+                beside(stage, server, "download " + MESSAGES + " messages", asking(server, "FETCH 1:* BODY.PEEK[]")));
+    }
+
+    private static List<Waits> besideSenders(Stage stage, Door server) throws Exception {
+        Letters letters = stage.letters();
+        return List.of(
                 beside(stage, server, "deliver 10 KB", LmtpLoad.sending(server, OTHERS, letters::signed)),
                 beside(
                         stage,
@@ -82,6 +110,19 @@ final class BesideCrowd implements Row {
             try (Imap session = server.open(OTHERS.get(number % OTHERS.size()))) {
                 do {
                     session.command(command);
+                } while (goesOn.getAsBoolean());
+            }
+        };
+    }
+
+    private static Load.Caller listing(NodeProcess node) {
+        return (number, goesOn) -> {
+            try (Jmap client = new Jmap(node, OTHERS.get(number % OTHERS.size()))) {
+                String calls = NEWEST.formatted(client.account(), PAGE);
+                do {
+                    if (client.calls(calls).at("/1/1/list").size() != PAGE) {
+                        throw new IOException("the list does not have " + PAGE + " messages");
+                    }
                 } while (goesOn.getAsBoolean());
             }
         };

@@ -42,7 +42,6 @@ final class ImapConnection implements ConnectionHandler, Transport {
     private Runnable keepalive = () -> {};
     private Runnable loginDeadline = () -> {};
     private boolean isCompressed;
-    private boolean isAmidRead;
 
     ImapConnection(Connection connection, ImapConfig settings, ImapServices services, Shared shared) {
         this.connection = connection;
@@ -76,10 +75,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
             if (frame.isEmpty()) {
                 break;
             }
-            if (isAmidRead) {
-                Turns.next(); // Quick commands take no turns by themselves, and one compressed read can hold a million.
-            }
-            isAmidRead = true;
+            Turns.next(); // Quick commands take no turns by themselves, and one compressed read can hold a million.
             boolean wasSecure = connection.isSecure();
             boolean wasCompressed = isCompressed;
             take(frame.get());
@@ -94,7 +90,6 @@ final class ImapConnection implements ConnectionHandler, Transport {
 
     @Override
     public void readComplete() {
-        isAmidRead = false;
         finishCommands();
         client.readComplete();
     }
