@@ -2,7 +2,6 @@ package dev.agora.core.runtime;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -13,22 +12,21 @@ final class SharedTimer {
     /** The longest time until it expires. */
     static final Duration PERIOD = Duration.ofMillis(50);
 
-    private final AtomicReference<CompletableFuture<Boolean>> expiry =
-            new AtomicReference<>(CompletableFuture.completedFuture(true));
+    /** Published only once its thread runs, so that it does expire. Threads that find it expired at the same time each start one, which does no harm. */
+    private volatile CompletableFuture<Boolean> expiry = CompletableFuture.completedFuture(true);
 
     /** Completes when the timer next expires. */
     CompletableFuture<Boolean> expiry() {
-        CompletableFuture<Boolean> present = expiry.get();
+        CompletableFuture<Boolean> present = expiry;
         if (!present.isDone()) {
             return present;
         }
         CompletableFuture<Boolean> next = new CompletableFuture<>();
-        if (expiry.compareAndSet(present, next)) {
-            Thread.ofVirtual().name("shared-timer").start(() -> {
-                LockSupport.parkNanos(PERIOD.toNanos());
-                next.complete(true);
-            });
-        }
-        return expiry.get();
+        Thread.ofVirtual().name("shared-timer").start(() -> {
+            LockSupport.parkNanos(PERIOD.toNanos());
+            next.complete(true);
+        });
+        expiry = next;
+        return next;
     }
 }

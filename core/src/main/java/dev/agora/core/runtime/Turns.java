@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 /**
  * Has long tasks take turns, on all processors but one. A virtual thread keeps its processor until it waits, and the scheduler may prefer those who have just waited
  * to those who come anew, so loops over much mail would hold up all clients of the node. Time counts for the thread, however many loops it goes through. Safe for all
- * threads; lanes never wait here. See ADR 128.
+ * threads; lanes never wait here. See ADR 128 and ADR 130.
  */
 public final class Turns {
     private static final Ticker TICKER = Ticker.system();

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * Decides whether followers can learn of a commit with the next entry: when entries follow each other closely, and no client of a follower waits for this one.
- * Pure; used by one batch at a time, but for {@link #forwarded}. See ADR 51.
+ * Pure; used by one batch at a time, but for {@link #forwarded}. See ADR 51 and ADR 129.
  */
 final class EntryStream {
     /** The longest time from the end of one entry of a stream to the next one. */
