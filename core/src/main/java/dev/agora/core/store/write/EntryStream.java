@@ -34,11 +34,16 @@ final class EntryStream {
         forwardedNanos = nowNanos;
     }
 
-    /** Counts an entry that is submitted now, with deliveries only or with commands; returns whether the next one can tell of its commit. */
-    boolean goesOn(long nowNanos, boolean hasCommands) {
+    /** Counts an entry that is submitted now, with so many commands beside its deliveries; returns whether the next one can tell of its commit. */
+    boolean goesOn(long nowNanos, long commands) {
         boolean isClose = nowNanos - endedNanos <= GAP.toNanos();
         credit = Math.clamp(isClose ? credit + 1 : credit - SHORTEST, 0, 2 * SHORTEST);
-        return credit > SHORTEST && (!hasCommands || nowNanos - forwardedNanos > FORWARDED.toNanos());
+        return credit > SHORTEST && (commands == 0 || isLocalCrowd(nowNanos, commands));
+    }
+
+    /** A lone user's commands are told at once: after the last of them, the user's other connections may read on a follower. */
+    private boolean isLocalCrowd(long nowNanos, long commands) {
+        return commands >= CommitDelay.CROWD && nowNanos - forwardedNanos > FORWARDED.toNanos();
     }
 
     /** The entry has its outcome. */

@@ -30,8 +30,9 @@ final class LogDestination implements OperationBatcher.Destination {
 
     @Override
     public CompletionStage<List<CommitOutcome<Applied>>> send(List<OperationRecord> operations) {
-        boolean hasCommands = !operations.stream().allMatch(OperationRecord::hasDeliver);
-        Duration next = stream.goesOn(sources.ticker().nanos(), hasCommands) ? EntryStream.GAP : Duration.ZERO;
+        long commands =
+                operations.stream().filter(operation -> !operation.hasDeliver()).count();
+        Duration next = stream.goesOn(sources.ticker().nanos(), commands) ? EntryStream.GAP : Duration.ZERO;
         log.expectMoreWithin(next);
         // With a time that is only guessed, the next entry could forget what this one remembers.
         CompletionStage<CommitOutcome<byte[]>> entry = sources.clock()

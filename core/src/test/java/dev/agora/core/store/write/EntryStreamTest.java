@@ -39,15 +39,24 @@ class EntryStreamTest {
     }
 
     @Test
-    void takesCommandsOnlyWhileNoOtherNodeForwardsWrites() {
+    void takesACrowdOfCommandsOnlyWhileNoOtherNodeForwardsWrites() {
         submit(10_000, Duration.ZERO);
-        assertThat(stream.goesOn(nowNanos, true)).isTrue();
+        assertThat(stream.goesOn(nowNanos, CommitDelay.CROWD)).isTrue();
 
         stream.forwarded(nowNanos);
-        assertThat(stream.goesOn(nowNanos, true)).isFalse();
+        assertThat(stream.goesOn(nowNanos, CommitDelay.CROWD)).isFalse();
         assertThat(submit(2, Duration.ZERO)).as("deliveries").isTrue();
 
-        assertThat(stream.goesOn(nowNanos, true)).isTrue();
+        assertThat(stream.goesOn(nowNanos, CommitDelay.CROWD)).isTrue();
+    }
+
+    /** Seen after 400 STOREs in a row on the leader: a FETCH on a follower mostly lacked the last one. */
+    @Test
+    void takesNoCommandsOfAFewUsers() {
+        submit(10_000, Duration.ZERO);
+
+        assertThat(stream.goesOn(nowNanos, 1)).isFalse();
+        assertThat(stream.goesOn(nowNanos, CommitDelay.CROWD - 1)).isFalse();
     }
 
     /** Each entry takes a second, which is no pause. */
@@ -55,7 +64,7 @@ class EntryStreamTest {
         boolean goesOn = false;
         for (int entry = 0; entry < entries; entry++) {
             nowNanos += apart.toNanos();
-            goesOn = stream.goesOn(nowNanos, false);
+            goesOn = stream.goesOn(nowNanos, 0);
             nowNanos += Duration.ofSeconds(1).toNanos();
             stream.ended(nowNanos);
         }
