@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -89,8 +88,7 @@ record CrashPoints(String name, int nodes) implements DiskFault {
         List<Occasion> possible = Stream.of(Occasion.values())
                 .filter(each -> nodes > 1 || each != Occasion.ONE_WIPED)
                 .toList();
-        // The first choice of Random is the same for neighbouring seeds.
-        Occasion occasion = possible.get(new SplittableRandom(scene.random().nextLong()).nextInt(possible.size()));
+        Occasion occasion = possible.get(scene.random().nextInt(possible.size()));
         switch (occasion) {
             case RESTART -> {}
             case ALL_COPIED -> {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -93,10 +94,15 @@ final class Trial implements AutoCloseable {
         for (String account : accounts) {
             cluster.addAccount(account);
         }
-        MailReader reader = new MailReader(cluster.nodes(), ledger, new Random(seed));
+        MailReader reader = new MailReader(cluster.nodes(), ledger, choices(seed));
         Thread.ofVirtual().name("mail-reader").start(reader);
         users = new Users(accounts, new Mta("mta", cluster.nodes(), accounts, ledger), reader);
         Patience.await("the first mails are acknowledged", () -> ledger.count() >= FIRST_MAILS);
+    }
+
+    /** Runs have neighbouring seeds, for which {@link Random} by itself would make the same first choice. */
+    static Random choices(long seed) {
+        return new Random(new SplittableRandom(seed).nextLong());
     }
 
     /** Whether the fault can strike this cluster too. */
@@ -122,7 +128,7 @@ final class Trial implements AutoCloseable {
     /** Strikes once, and compares the ledger with each replica until all is there or the time is up. */
     Outcome run(Fault fault, long seed) throws Exception {
         runs++;
-        Scene scene = new Scene(cluster, network, ledger, () -> Objects.requireNonNull(users), new Random(seed));
+        Scene scene = new Scene(cluster, network, ledger, () -> Objects.requireNonNull(users), choices(seed));
         List<Long> printed = LogWords.sizes(cluster.nodes());
         int acknowledgedBefore = ledger.count();
         int deniedBefore = ledger.denials().size();
