@@ -41,7 +41,7 @@ final class EntryStream {
         return credit > SHORTEST && (commands == 0 || isLocalCrowd(nowNanos, commands));
     }
 
-    /** A lone user's commands are told at once: after the last of them, the user's other connections may read on a follower. */
+    /** Commands that come one by one are told at once: after the last of them, their user's other connections may read on a follower. */
     private boolean isLocalCrowd(long nowNanos, long commands) {
         return commands >= CommitDelay.CROWD && nowNanos - forwardedNanos > FORWARDED.toNanos();
     }
