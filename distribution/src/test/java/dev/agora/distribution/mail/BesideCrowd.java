@@ -22,10 +22,6 @@ final class BesideCrowd implements Row {
     private static final String COMMAND = "another user's `FETCH` meanwhile";
     private static final String DELIVERY = "a delivery to that user meanwhile";
     private static final int PAGE = 50;
-    private static final String NEWEST = """
-            ["Email/query",{"accountId":"%1$s","limit":%2$d},"0"],
-            ["Email/get",{"accountId":"%1$s","#ids":{"resultOf":"0","name":"Email/query","path":"/ids"},
-            "properties":["from","subject","receivedAt","keywords","preview"]},"1"]""";
 
     private static final String QUIET = Stage.accounts().getLast();
     private static final List<String> OTHERS =
@@ -118,7 +114,10 @@ final class BesideCrowd implements Row {
     private static Load.Caller listing(NodeProcess node) {
         return (number, goesOn) -> {
             try (Jmap client = new Jmap(node, OTHERS.get(number % OTHERS.size()))) {
-                String calls = NEWEST.formatted(client.account(), PAGE);
+                String calls = """
+                        ["Email/query",{"accountId":"%1$s","limit":%2$d},"0"],
+                        ["Email/get",{"accountId":"%1$s","#ids":{"resultOf":"0","name":"Email/query","path":"/ids"},
+                        "properties":["from","subject","receivedAt","keywords","preview"]},"1"]""".formatted(client.account(), PAGE);
                 do {
                     if (client.calls(calls).at("/1/1/list").size() != PAGE) {
                         throw new IOException("the list does not have " + PAGE + " messages");
