@@ -17,7 +17,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.DoubleBinaryOperator;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -131,26 +130,25 @@ final class IdlersWhileNodesRestart implements Row {
                         Double.NaN,
                         told.at(1),
                         Bar.NONE),
-                course(what + "a node's living objects", memory, Memory::living, flat(memory, Memory::living)),
-                course(
-                        what + "with its other anonymous memory",
-                        memory,
-                        Memory::anonymous,
-                        flat(memory, Memory::anonymous)),
-                course(what + "with mapped files too", memory, Memory::all, Bar.NONE));
+                growth(
+                        what + "a node's living objects",
+                        memory.stream().map(Memory::living).toList()),
+                growth(
+                        what + "with all outside of its heap",
+                        memory.stream().map(Memory::all).toList()));
     }
 
-    /** At the end a node may have a fifth more than after the first restart. */
-    private static Bar flat(List<Memory> memory, Function<Memory, Double> part) {
-        return Bar.atMost(part.apply(memory.getLast()), part.apply(memory.get(1)) * 1.2, "MB");
-    }
-
-    private static Figure course(String what, List<Memory> memory, Function<Memory, Double> part, Bar bar) {
-        String all = memory.stream()
-                .map(part)
-                .map(Figure::number)
-                .collect(Collectors.joining(", ", "in the course of it ", " MB"));
-        return new Figure(what + ", at the end", "MB", Double.NaN, part.apply(memory.getLast()), bar, all);
+    /** The last of some megabytes, which may be a fifth more than after the first restart. */
+    private static Figure growth(String what, List<Double> series) {
+        String all =
+                series.stream().map(Figure::number).collect(Collectors.joining(", ", "in the course of it ", " MB"));
+        return new Figure(
+                what + ", at the end",
+                "MB",
+                Double.NaN,
+                series.getLast(),
+                Bar.atMost(series.getLast(), series.get(1) * 1.2, "MB"),
+                all);
     }
 
     private static String address(int account) {
@@ -224,21 +222,15 @@ final class IdlersWhileNodesRestart implements Row {
     }
 
     /** In megabytes. */
-    private record Memory(double living, double anonymous, double all) {
+    private record Memory(double living, double all) {
         static Memory of(NodeProcess node) throws IOException {
             JavaMemory memory = new JavaMemory(node.pid());
             long living = memory.living();
-            return new Memory(
-                    living / MEGABYTE,
-                    (living + memory.anonymousOutsideOfHeap()) / MEGABYTE,
-                    (living + memory.outsideOfHeap()) / MEGABYTE);
+            return new Memory(living / MEGABYTE, (living + memory.outsideOfHeap()) / MEGABYTE);
         }
 
         Memory with(Memory other, DoubleBinaryOperator choice) {
-            return new Memory(
-                    choice.applyAsDouble(living, other.living),
-                    choice.applyAsDouble(anonymous, other.anonymous),
-                    choice.applyAsDouble(all, other.all));
+            return new Memory(choice.applyAsDouble(living, other.living), choice.applyAsDouble(all, other.all));
         }
     }
 }

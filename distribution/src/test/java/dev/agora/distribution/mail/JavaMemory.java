@@ -41,15 +41,6 @@ final class JavaMemory {
 
     /** Resident bytes outside of the heap. */
     long outsideOfHeap() throws IOException {
-        return outsideOfHeap("Pss:");
-    }
-
-    /** Of those, the bytes that no file backs. The kernel takes the others back when it needs room: the start's cache, libraries, and the search index. */
-    long anonymousOutsideOfHeap() throws IOException {
-        return outsideOfHeap("Anonymous:");
-    }
-
-    private long outsideOfHeap(String field) throws IOException {
         String heap = ask("GC.heap_info");
         long begin = addresses(heap).min().orElseThrow();
         long end = addresses(heap).max().orElseThrow();
@@ -60,7 +51,7 @@ final class JavaMemory {
             if (mapping.matches()) {
                 long at = Long.parseUnsignedLong(mapping.group(1), HEXADECIMAL);
                 isHeap = at >= begin && at < end;
-            } else if (!isHeap && line.startsWith(field)) {
+            } else if (!isHeap && line.startsWith("Pss:")) {
                 bytes += Long.parseLong(line.replaceAll("\\D", "")) * KILOBYTE;
             }
         }
