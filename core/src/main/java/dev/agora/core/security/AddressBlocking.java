@@ -11,6 +11,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.SoleTask;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
@@ -99,7 +100,11 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
 
     /** Takes the blocks that are stored; to be called once {@link #logged} is told of new ones, and before clients may connect. */
     public void load() {
-        caughtUp(List.of());
+        try {
+            caughtUp(List.of());
+        } catch (UnavailableException unreadable) {
+            late.look(); // The node must start: only then is a damaged store replaced.
+        }
     }
 
     /** The store was replaced by a copy, which may be old: takes its blocks once the replica has caught up. Does not wait. */

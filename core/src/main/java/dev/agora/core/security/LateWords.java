@@ -1,6 +1,7 @@
 package dev.agora.core.security;
 
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.UncaughtFailures;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.row.BlockChange;
 import dev.agora.core.store.write.OperationWriter;
@@ -10,8 +11,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds back blocks that reach this node late, from old log entries or from a frame that was fetched late. They may
@@ -19,8 +18,6 @@ import org.slf4j.LoggerFactory;
  * never blocks.
  */
 final class LateWords {
-    private static final Logger log = LoggerFactory.getLogger(LateWords.class);
-
     /** A block that reaches the nodes without delay is younger than this. */
     private static final Duration LATE = Duration.ofSeconds(10);
 
@@ -90,7 +87,7 @@ final class LateWords {
             }
             caughtUp.accept(words);
         } catch (RuntimeException failed) {
-            log.warn("blocks cannot be read, tried again in {} s", RETRY.toSeconds(), failed);
+            UncaughtFailures.report("blocks-late", failed);
             return false;
         }
         words.forEach(word -> waiting.remove(word.range(), word));

@@ -13,6 +13,7 @@ import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Poll;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.CoordinatorStep;
 import dev.agora.core.store.command.OperationResult;
@@ -89,7 +90,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
             maker.loader().require(maker.ownType());
         }
         calls.ask().join();
-        Optional<StoredCoordinator> stored = present();
+        Optional<StoredCoordinator> stored = atStart();
         SwitchPlan started;
         if (own.override().isPresent()) {
             String type = own.override().get();
@@ -115,6 +116,15 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         });
         var _ = membership.listen(_ -> beating.stir());
         beating.start();
+    }
+
+    /** A store that cannot be read does not keep the node from starting: only then is a damaged one replaced. */
+    private Optional<StoredCoordinator> atStart() {
+        try {
+            return present();
+        } catch (UnavailableException unreadable) {
+            return calls.latest();
+        }
     }
 
     /** The singleton as this node, or for a front end its replica, has it now; empty until the first leader stored it. May ask another node. */
