@@ -304,7 +304,7 @@ public final class RaftNode implements AutoCloseable {
         return ratis.failure();
     }
 
-    /** Why this node's log cannot be written, with the remedy; empty while it can. */
+    /** Why this node's log cannot be written or read, with the remedy; empty while it can. */
     public Optional<String> logFailure() {
         return ratis.logFailure();
     }

@@ -70,6 +70,7 @@ final class Faults {
             new BitFlipped(BitFlipped.Place.SNAPSHOT),
             new BitFlipped(BitFlipped.Place.TABLE),
             new BitFlipped(BitFlipped.Place.IDENTITY),
+            new LeadersLogDamaged(),
             new MailDamaged(),
             new ClockJump(),
             new AddressesChanged(),

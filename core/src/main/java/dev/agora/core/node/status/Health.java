@@ -33,7 +33,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
      * The sources that the health checks read.
      *
      * @param damage why the store cannot be read
-     * @param logFailure why the log cannot be written
+     * @param logFailure why the log cannot be written or read
      * @param slowDisk that a write of the log takes long
      * @param dataLoss why the replica is built anew, or that it is the only one
      * @param pauses that the process stood still lately

@@ -288,7 +288,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
         if (logFailed.compareAndSet(false, true)) {
             log.error(
-                    "the log cannot be written; the replica closes, and is opened again when it can be: {}",
+                    "the log cannot be written or read; the replica closes, and is opened again when it can be: {}",
                     cause.toString());
             onLogFailed.accept(cause);
             Thread.ofVirtual().name("raft-log-failed").start(this::closeReplica);

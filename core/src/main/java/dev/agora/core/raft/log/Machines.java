@@ -38,14 +38,14 @@ public final class Machines {
         return current;
     }
 
-    /** Why the log cannot be written, with the remedy; empty while it can. */
+    /** Why the log cannot be written or read, with the remedy; empty while it can. */
     Optional<String> logFailure() {
         return logFailure;
     }
 
     private void logFailed(Throwable failure) {
-        logFailure =
-                Optional.of("the log cannot be written (" + Causes.root(failure).getMessage()
+        logFailure = Optional.of(
+                "the log cannot be written or read (" + Causes.root(failure).getMessage()
                         + "), so the replica is closed until it opens again; look at the device under data.path");
     }
 

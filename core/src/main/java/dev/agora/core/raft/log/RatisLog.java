@@ -246,7 +246,7 @@ public final class RatisLog {
         return machines.current().failure();
     }
 
-    /** Why the log cannot be written, with the remedy; empty while it can. */
+    /** Why the log cannot be written or read, with the remedy; empty while it can. */
     public Optional<String> logFailure() {
         return machines.logFailure();
     }

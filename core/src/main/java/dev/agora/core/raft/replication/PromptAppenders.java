@@ -239,7 +239,7 @@ public final class PromptAppenders implements RpcType {
             }
             // Beside entries that are under way, a heartbeat moves no commit.
             long news = hasPendingDataRequests() ? told : news();
-            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat || awaitsCheck);
+            AppendEntriesRequestProto request = read(callId, heartbeat || awaitsCheck);
             if (request == null) {
                 return null;
             }
@@ -253,6 +253,23 @@ public final class PromptAppenders implements RpcType {
             }
             told = Math.max(news, request.getLeaderCommit());
             return request;
+        }
+
+        /**
+         * Closes the replica when its log cannot be read, so that the log is checked. Ratis would replace this sender again and again, without a word, and each
+         * would leave its entries on the heap. A read also fails when a snapshot has just replaced the entries.
+         */
+        private @Nullable AppendEntriesRequestProto read(long callId, boolean heartbeat) throws RaftLogIOException {
+            long first = getFollower().getNextIndex();
+            try {
+                return super.newAppendEntriesRequest(callId, heartbeat);
+            } catch (RaftLogIOException unreadable) {
+                long start = getRaftLog().getStartIndex();
+                if (isRunning() && start >= 0 && start <= first) {
+                    getServer().getStateMachine().event().notifyLogFailed(unreadable, null);
+                }
+                throw unreadable;
+            }
         }
 
         /** Ratis makes the shorter request itself, because what it says of commits depends on its last entry. */

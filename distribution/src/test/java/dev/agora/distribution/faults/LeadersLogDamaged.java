@@ -1,0 +1,65 @@
+package dev.agora.distribution.faults;
+
+import dev.agora.distribution.NodeProcess;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Turns over one bit of the running leader's log, in entries that have left its memory and that a follower still needs. */
+final class LeadersLogDamaged implements Fault {
+    private static final Pattern CLOSED = Pattern.compile("raft/[^/]+/current/log_\\d+-\\d+");
+
+    /** Mails that lie in the log itself, and fill a segment with few entries. */
+    private static final int CHARACTERS = 60_000;
+
+    private static final int AT_ONCE = 40;
+
+    @Override
+    public String name() {
+        return "bit-flipped-in-leaders-log";
+    }
+
+    @Override
+    public boolean isDear() {
+        return true;
+    }
+
+    @Override
+    public boolean needsOwnCluster() {
+        return true;
+    }
+
+    @Override
+    public void strike(Scene scene) throws Exception {
+        NodeProcess leader = scene.leader();
+        NodeProcess follower = scene.others(leader).getFirst();
+        follower.stop();
+        List<Path> before = Disks.find(leader.data(), CLOSED);
+        Path missed = nextSegment(scene, leader, before);
+        for (int more = 0; more < 2; more++) {
+            var _ = nextSegment(scene, leader, Disks.find(leader.data(), CLOSED));
+        }
+        String name = leader.data().relativize(missed).toString();
+        scene.tell(Disks.flipBit(leader.data(), Pattern.compile(Pattern.quote(name)), scene.random()));
+        scene.mark();
+        follower.start();
+        scene.awaitCaughtUp(follower);
+    }
+
+    /** Delivers mail until the log has a closed segment beside these. */
+    private static Path nextSegment(Scene scene, NodeProcess leader, List<Path> known) throws Exception {
+        while (true) {
+            scene.deliverAtOnce(AT_ONCE, CHARACTERS);
+            for (Path segment : Disks.find(leader.data(), CLOSED)) {
+                if (!known.contains(segment)) {
+                    return segment;
+                }
+            }
+        }
+    }
+
+    @Override
+    public Pattern words() {
+        return Pattern.compile("the log cannot be written or read");
+    }
+}
