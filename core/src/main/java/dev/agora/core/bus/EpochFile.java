@@ -1,9 +1,9 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
@@ -27,7 +27,7 @@ public final class EpochFile implements EpochStore {
     public long load() throws IOException {
         String text;
         try {
-            text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+            text = BadSectors.textOrEmpty(file).strip();
         } catch (NoSuchFileException absent) {
             return 0;
         }

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,6 +40,18 @@ public final class BadSectors {
                     "a read of " + file + " has failed (" + cause.getMessage() + "); look at the device", failure);
         }
         return isOfTheSystem;
+    }
+
+    /** A small file, a character for each octet; the empty text when it has a bad sector. @throws IOException when it is absent, or the error may pass */
+    public static String textOrEmpty(Path file) throws IOException {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException failed) {
+            if (haveCaused(failed, file)) {
+                return "";
+            }
+            throw failed;
+        }
     }
 
     /** Reads the whole file, without a pause between tries, also on an interrupted thread. @throws IOException when it cannot be opened, so that nothing is known */

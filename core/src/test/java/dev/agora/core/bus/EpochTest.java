@@ -46,6 +46,13 @@ class EpochTest {
     }
 
     @Test
+    void takesAFileWithABadSectorForALostOne() throws IOException {
+        Files.createSymbolicLink(directory.resolve("epoch"), Path.of("/proc/self/mem")); // Reading it fails with EIO.
+
+        assertThat(new EpochFile(directory).load()).isZero();
+    }
+
+    @Test
     void startsAboveWhatWasPersistedAndAboveWhatPeersSawWhenTheDiskWasLost() {
         BusNode.Cluster cluster = new BusNode.Cluster();
         try (BusNode two = new BusNode(cluster, 2, new BootId(2, 2))) {

@@ -4,19 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.HostPort;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.log.CheckpointStorage;
+import dev.agora.core.raft.log.LogApplier.AppliedEntry;
+import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data directories of which single parts were removed or put back, under real nodes of one process. */
 class LostFilesIT {
@@ -95,6 +103,53 @@ class LostFilesIT {
 
         assertThat(own.stage()).isEqualTo(Standing.Stage.DOUBT);
         assertThat(own.voters()).hasSize(2);
+    }
+
+    /** Only {@code raft-meta.conf} names the voters then, and it has no checksum. */
+    @Test
+    void doubtsDamagedNamesOfTheVotersBehindASnapshot() throws IOException {
+        start(1, 2);
+        commit(1);
+        TestCluster.Running second = Objects.requireNonNull(cluster.running().get(new NodeId(2)));
+        Path data = second.directory().path();
+        await().atMost(LONG)
+                .until(() -> LogMark.open(data, second.directory().identity().data())
+                                .now()
+                                .voters()
+                                .all()
+                                .size()
+                        == 2);
+        cluster.close();
+        for (Path segment : DurableFiles.entries(group(2).resolve("current"), "log_*")) {
+            Files.delete(segment);
+        }
+        AppliedEntry last = second.applier().lastApplied();
+        second.applier().checkpoint(group(2).resolve("sm").resolve(CheckpointStorage.name(last.term(), last.index())));
+        Path members = group(2).resolve("current/raft-meta.conf");
+        String own = PeerNames.peerId(second.directory().identity().founder()).toString();
+        String text = Files.readString(members, StandardCharsets.ISO_8859_1);
+        Files.writeString(members, text.replace(own, "6" + own.substring(1)), StandardCharsets.ISO_8859_1);
+
+        Standing standing =
+                cluster.start(2, "n2", SEEDS).node().recovery().standings().getFirst();
+
+        assertThat(standing.stage()).isEqualTo(Standing.Stage.DOUBT);
+        assertThat(standing.voters()).extracting(voter -> voter.node().value()).containsExactly(1, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft-meta", "raft-meta.conf"})
+    void goesOnWithABadSectorInAFileBesideItsLog(String name) throws IOException {
+        cluster.start(1, "n1", List.of());
+        commit(1);
+        cluster.stop(1);
+        Path file = group(1).resolve("current").resolve(name);
+        Files.delete(file);
+        Files.createSymbolicLink(file, Path.of("/proc/self/mem")); // Reading its first byte fails with EIO.
+
+        cluster.start(1, "n1", List.of());
+
+        commit(1);
     }
 
     /** As a kill during an install leaves it: the new snapshot is in place, and the old log still open. */

@@ -25,7 +25,6 @@ import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
-import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.SizeInBytes;
 
 /** Reads the log of a group that no server has open, with its checksums. */
@@ -46,6 +45,10 @@ public final class LogInspection {
 
     private Optional<Tail> tail = Optional.empty();
     private List<Founder> voters = List.of();
+
+    /** Whether the voters come from an entry of a segment, which has a checksum. */
+    private boolean areVotersChecked;
+
     private List<Path> stale = List.of();
     private Optional<String> configurationDamage = Optional.empty();
 
@@ -59,14 +62,20 @@ public final class LogInspection {
      *
      * @param last the last entry that can be read, or that a snapshot contains; index -1 for none
      * @param voters the voters that the log names last, while the group changes those before the change; empty when it names none
+     * @param areVotersChecked false when only {@code raft-meta.conf} names them, which has no checksum
      * @param damage what is wrong behind that entry, if anything
      * @param tail the last segment; empty when there is none, or when there is other damage than its torn end
      * @param stale segments that a snapshot has replaced and that a gap follows: a kill during an install leaves them, and a failed purge
      */
     public record Finding(
-            TermIndex last, List<Founder> voters, Optional<String> damage, Optional<Tail> tail, List<Path> stale) {
+            TermIndex last,
+            List<Founder> voters,
+            boolean areVotersChecked,
+            Optional<String> damage,
+            Optional<Tail> tail,
+            List<Path> stale) {
         Finding withVoters(List<Founder> others) {
-            return new Finding(last, others, damage, tail, stale);
+            return new Finding(last, others, areVotersChecked, damage, tail, stale);
         }
 
         /** A log that was never written to names no voters: those of the founding are meant. */
@@ -91,7 +100,12 @@ public final class LogInspection {
         TermIndex last = snapshot.getIndex() > inspection.last.getIndex() ? snapshot : inspection.last;
         Optional<Tail> tail = inspection.tail.filter(_ -> inspection.configurationDamage.isEmpty());
         return new Finding(
-                last, inspection.voters, inspection.configurationDamage.or(() -> damage), tail, inspection.stale);
+                last,
+                inspection.voters,
+                inspection.areVotersChecked,
+                inspection.configurationDamage.or(() -> damage),
+                tail,
+                inspection.stale);
     }
 
     private static TermIndex snapshot(Path group) throws IOException {
@@ -111,7 +125,8 @@ public final class LogInspection {
         if (DurableFiles.exists(file)) {
             try {
                 noteVoters(LogEntryProto.parseFrom(Files.readAllBytes(file)));
-            } catch (InvalidProtocolBufferException damaged) {
+            } catch (IOException damaged) {
+                var _ = BadSectors.haveCaused(damaged, file); // Throws unless the damage lasts.
                 configurationDamage = Optional.of(file.getFileName() + " cannot be read: " + damaged.getMessage());
             }
         }
@@ -157,6 +172,7 @@ public final class LogInspection {
 
     private void noteStale(List<Segment> segments) throws IOException {
         voters = List.of(); // Those that these segments name go with them.
+        areVotersChecked = false;
         readConfiguration();
 
         stale = segments.stream().map(Segment::file).toList();
@@ -213,6 +229,7 @@ public final class LogInspection {
                 + CHECKSUM_BYTES;
         last = TermIndex.valueOf(entry.getTerm(), entry.getIndex());
         noteVoters(entry);
+        areVotersChecked |= entry.hasConfigurationEntry();
         reader.accept(entry);
     }
 

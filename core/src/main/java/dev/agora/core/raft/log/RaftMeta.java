@@ -1,6 +1,7 @@
 package dev.agora.core.raft.log;
 
 import dev.agora.core.raft.directory.Identity;
+import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.WallClock;
 import java.io.IOException;
@@ -89,8 +90,7 @@ public final class RaftMeta {
 
     /** Empty when the file is absent or holds no vote. */
     private static OptionalLong term(Path file) throws IOException {
-        Matcher stored =
-                READABLE.matcher(DurableFiles.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "");
+        Matcher stored = READABLE.matcher(DurableFiles.exists(file) ? BadSectors.textOrEmpty(file) : "");
         return stored.matches() ? OptionalLong.of(Long.parseLong(stored.group(1))) : OptionalLong.empty();
     }
 

@@ -36,10 +36,14 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
         Optional<LogMark.Found> mark = LogMark.read(directory.path(), identity.data());
         List<Founder> marked =
                 mark.map(found -> found.marked().voters().in(identity.epoch())).orElse(List.of());
-        // Ratis would go on with the founders, and a node that began alone would elect itself.
-        boolean lacksVoters = finding.voters().isEmpty() && !marked.isEmpty();
+        // Ratis would go on with the founders, and a node that began alone would elect itself. Or with damaged names.
+        boolean lacksVoters = !marked.isEmpty()
+                && !finding.areVotersChecked()
+                && !finding.voters().equals(marked);
         Optional<String> doubt = doubt(finding, mark)
-                .or(() -> lacksVoters ? Optional.of("its log has lost the names of the voters") : Optional.empty());
+                .or(() -> lacksVoters
+                        ? Optional.of("its log has lost the names of the voters, or has others than it had")
+                        : Optional.empty());
         if (doubt.isPresent()) {
             LOG.warn("the replica in {} may lack entries that it acknowledged: {}", directory.path(), doubt.get());
             // A fresh copy may be in memory only, and the cluster may go on from it.

@@ -36,6 +36,7 @@ class ReplicaCheckTest {
         return new Finding(
                 TermIndex.valueOf(1, last),
                 List.of(),
+                false,
                 damage,
                 Optional.of(new LogInspection.Tail(Path.of("log"), 0, 0)),
                 List.of());
