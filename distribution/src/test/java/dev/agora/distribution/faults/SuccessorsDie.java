@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 
 /** Kills a node three times. Each time an empty one with a new node id follows it, as a scheduler without volumes does it. */
 final class SuccessorsDie implements Fault {
+    private static final int SUCCESSORS = 3;
     private static final int MAILS_WITHOUT = 10;
 
     @Override
@@ -28,7 +29,8 @@ final class SuccessorsDie implements Fault {
     public void strike(Scene scene) throws Exception {
         NodeProcess victim = scene.anyNode();
         NodeProcess witness = scene.others(victim).getFirst();
-        for (int id : List.of(101, 102, 103)) {
+        for (int successor = 0; successor < SUCCESSORS; successor++) {
+            int id = scene.random().nextInt(1, Integer.MAX_VALUE); // The last one of an earlier run may still be there.
             victim.kill();
             scene.mark();
             scene.awaitMail(MAILS_WITHOUT);
