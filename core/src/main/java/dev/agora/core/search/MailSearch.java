@@ -16,7 +16,6 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.UncaughtFailures;
 import dev.agora.core.store.ChangeListener;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.StoreClosedException;
 import dev.agora.core.store.row.StoredAccount;
@@ -170,7 +169,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     }
 
     private <T> Optional<T> ask(AccountId account, Duration timeout, Function<WordIndex, T> question) {
-        Position wanted = store.read(reads -> state(reads, account));
+        Position wanted = store.read(reads -> Portion.state(reads, account));
         Optional<T> known = wanted.equals(searched.get(account)) ? askNow(question) : Optional.empty();
         if (known.isPresent()) {
             return known;
@@ -197,12 +196,6 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         } catch (AlreadyClosedException closed) {
             return Optional.empty();
         }
-    }
-
-    private static Position state(MailReads reads, AccountId account) {
-        return reads.account(account)
-                .map(found -> found.positions().states().getOrDefault(ChangeType.EMAIL, Position.NONE))
-                .orElse(Position.NONE);
     }
 
     /** Reads on, a portion at a time so that others get their turn, until the wanted position is in; also when nobody waits any more, as who asked asks again. */
@@ -241,6 +234,8 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 account,
                 from,
                 change -> !change.created().isAfter(known) || open.has(account, Portion.id(change))));
+        // While the store lacks a change that the index has seen, that message may be missing though all was read.
+        boolean isCurrent = open.saw(account, portion.state());
         for (EmailId email : portion.gone()) {
             open.remove(account, email);
         }
@@ -263,7 +258,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         if (portion.upTo().isAfter(from)) {
             open.reached(account, portion.upTo());
         }
-        if (portion.isLast()) {
+        if (portion.isLast() && isCurrent) {
             complete.put(account, portion.upTo());
         }
         return portion;
@@ -361,7 +356,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 }
                 return false;
             }
-            boolean hasMail = store.read(reads -> state(reads, account)).isAfter(Position.NONE);
+            boolean hasMail = store.read(reads -> Portion.state(reads, account)).isAfter(Position.NONE);
             if (hasMail) {
                 Portion portion = readPortion(open(), account, isShortOfSpace);
                 if (!portion.isLast()) {

@@ -17,12 +17,13 @@ import java.util.stream.Collectors;
 /**
  * The next batch of an account's changes to index. {@link MailSearch} reads it on its lane.
  *
+ * @param state that of the account's mail when it was read
  * @param upTo position up to which this is all that changed
  * @param isLast whether there is no more
  * @param gone messages that no mailbox holds any more; one with {@code \\Deleted} is in its mailbox, and IMAP finds it
  * @param added messages that the index may lack, in the order of their changes
  */
-record Portion(Position upTo, boolean isLast, Set<EmailId> gone, List<StoredEmail> added) {
+record Portion(Position state, Position upTo, boolean isLast, Set<EmailId> gone, List<StoredEmail> added) {
     /** Changes that are read at once, which takes some 20 ms. */
     static final int SIZE = 50;
 
@@ -51,12 +52,17 @@ record Portion(Position upTo, boolean isLast, Set<EmailId> gone, List<StoredEmai
                 .toList();
         held.stream().map(StoredEmail::id).forEach(gone::remove);
         List<StoredChange> seen = isAll ? changes : wanted;
-        return new Portion(seen.isEmpty() ? from : seen.getLast().at(), isAll && changes.size() < most, gone, held);
+        return new Portion(
+                state(reads, account),
+                seen.isEmpty() ? from : seen.getLast().at(),
+                isAll && changes.size() < most,
+                gone,
+                held);
     }
 
     /** Nothing was read: the account is still at {@code from}, and has more. */
     static Portion paused(Position from) {
-        return new Portion(from, false, Set.of(), List.of());
+        return new Portion(from, from, false, Set.of(), List.of());
     }
 
     /** A message as it is now; empty when no mailbox holds it. */
@@ -67,7 +73,14 @@ record Portion(Position upTo, boolean isLast, Set<EmailId> gone, List<StoredEmai
 
     /** The same up to one of the added messages. */
     Portion endingWith(StoredEmail last) {
-        return new Portion(last.changes().last(), false, gone, added.subList(0, added.indexOf(last) + 1));
+        return new Portion(state, last.changes().last(), false, gone, added.subList(0, added.indexOf(last) + 1));
+    }
+
+    /** The position of the last change of an account's mail. */
+    static Position state(MailReads reads, AccountId account) {
+        return reads.account(account)
+                .map(found -> found.positions().states().getOrDefault(ChangeType.EMAIL, Position.NONE))
+                .orElse(Position.NONE);
     }
 
     static EmailId id(StoredChange change) {

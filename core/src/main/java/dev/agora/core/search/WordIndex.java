@@ -26,6 +26,7 @@ import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.index.IndexFormatTooOldException;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.NumericDocValues;
@@ -64,6 +65,7 @@ final class WordIndex implements AutoCloseable {
     private static final String FORMAT_KEY = "format";
     private static final String POSITION = "position";
     private static final String LAST = "last";
+    private static final String SEEN = "seen";
     /** New messages are held in memory until they take this much, or this part of the heap. */
     private static final double BUFFER_MEGABYTES = 64;
 
@@ -94,9 +96,9 @@ final class WordIndex implements AutoCloseable {
 
     private final EmailDocument message = new EmailDocument();
 
-    /** The position up to which an account is indexed, and its highest indexed message id. */
-    private record Progress(Position reached, long last) {
-        static final Progress NONE = new Progress(Position.NONE, 0);
+    /** The position up to which an account is indexed, its highest indexed message id, and the latest state of its mail that was read. */
+    private record Progress(Position reached, long last, Position seen) {
+        static final Progress NONE = new Progress(Position.NONE, 0, Position.NONE);
     }
 
     private WordIndex(IndexWriter writer) throws IOException {
@@ -202,7 +204,10 @@ final class WordIndex implements AutoCloseable {
                 return Progress.NONE;
             }
             Document document = searcher.storedFields().document(found.scoreDocs[0].doc);
-            return new Progress(new Position(number(document, POSITION)), number(document, LAST));
+            return new Progress(
+                    new Position(number(document, POSITION)),
+                    number(document, LAST),
+                    new Position(number(document, SEEN)));
         });
     }
 
@@ -215,13 +220,25 @@ final class WordIndex implements AutoCloseable {
         }
     }
 
+    /** 0 for a field that an earlier version did not write. */
     private static long number(Document document, String field) {
-        return document.getField(field).numericValue().longValue();
+        IndexableField stored = document.getField(field);
+        return stored == null ? 0 : stored.numericValue().longValue();
     }
 
     /** All messages up to a position are in. */
     void reached(AccountId account, Position position) throws IOException {
-        advance(account, new Progress(position, progress(account).last));
+        Progress before = progress(account);
+        advance(account, new Progress(position, before.last, before.seen));
+    }
+
+    /** Notes the state in which an account's mail was read. Returns false when a later one was read before: the store has gone back, as after a power cut. */
+    boolean saw(AccountId account, Position state) throws IOException {
+        Progress before = progress(account);
+        if (state.isAfter(before.seen)) {
+            advance(account, new Progress(before.reached, before.last, state));
+        }
+        return !before.seen.isAfter(state);
     }
 
     private void advance(AccountId account, Progress progress) {
@@ -233,7 +250,7 @@ final class WordIndex implements AutoCloseable {
     void put(AccountId account, EmailId email, Instant received, Optional<MessageText> text) throws IOException {
         remove(account, email);
         Progress before = progress(account);
-        advance(account, new Progress(before.reached, Math.max(before.last, email.value())));
+        advance(account, new Progress(before.reached, Math.max(before.last, email.value()), before.seen));
         writer.addDocument(message.of(account, email, received, text));
     }
 
@@ -324,6 +341,7 @@ final class WordIndex implements AutoCloseable {
             document.add(EmailDocument.keyField(account));
             document.add(new StoredField(POSITION, progress.reached.value()));
             document.add(new StoredField(LAST, progress.last));
+            document.add(new StoredField(SEEN, progress.seen.value()));
             writer.updateDocument(EmailDocument.key(account), document);
         }
         if (writer.hasUncommittedChanges()) {

@@ -1,6 +1,7 @@
 package dev.agora.core.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.mail.MailService;
@@ -9,7 +10,9 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.UidSet;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.runtime.Deadline;
@@ -69,6 +72,39 @@ final class SearchRecoveryTest {
 
             assertThat(finds(search, account, "present")).isTrue();
             assertThat(finds(search, account, "former")).isFalse();
+        }
+    }
+
+    /** The index is saved, and the store loses its last entry until the log brings it again. That entry has moved the first message behind all others. */
+    @Test
+    void readsAMessageWhoseChangeAPowerCutTookBack() {
+        try (SingleNodeMail before = new SingleNodeMail(data.resolve("before"));
+                SingleNodeMail after = new SingleNodeMail(data.resolve("after"))) {
+            AccountId account = accountWith(before, "harbour");
+            var _ = accountWith(after, "harbour");
+            List.of(before, after).forEach(node -> node.fill(account, Portion.SIZE, number -> "Subject: " + number));
+            Command seen = new Command.ChangeMessages(
+                    account,
+                    before.inbox(account).id(),
+                    UidSet.of(1),
+                    new Command.Change.SetFlags(FlagMode.ADD, List.of("\\Seen"), Optional.empty()));
+            var _ = before.write(seen);
+            MessageSource allButTheFirst = email -> {
+                if (email.keywords().contains("\\Seen")) {
+                    throw new StoreUnreachableException("the index gets no further");
+                }
+                return source(before).read(email);
+            };
+            try (MailSearch behind = search(before, allButTheFirst)) {
+                assertThatRuntimeException().isThrownBy(() -> finds(behind, account, "harbour"));
+            }
+
+            try (MailSearch search = search(after, source(after))) {
+                var _ = finds(search, account, "harbour");
+                var _ = after.write(seen);
+
+                assertThat(finds(search, account, "harbour")).isTrue();
+            }
         }
     }
 
