@@ -16,6 +16,7 @@ import dev.agora.core.wireformat.read.AwaitRequest;
 import dev.agora.core.wireformat.read.ReadAnswer;
 import dev.agora.core.wireformat.read.ReadRequest;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -129,6 +130,7 @@ public final class RemoteStore implements Store, AutoCloseable {
     private <T> T onReplica(Function<NodeId, T> task) {
         long deadline = ticker.nanos() + 10 * timeout.toNanos();
         String last = "none is in sight";
+        Set<NodeId> refusing = new HashSet<>();
         while (ticker.nanos() < deadline && !Thread.currentThread().isInterrupted()) {
             Optional<NodeId> node = replicas.node();
             if (node.isPresent()) {
@@ -137,6 +139,10 @@ public final class RemoteStore implements Store, AutoCloseable {
                 } catch (ReplicaLostException lost) {
                     log.debug("node {} is passed over", node.get(), lost);
                     last = String.valueOf(lost.getMessage());
+                    // All users of this node wait while its only replica is passed over.
+                    if (lost.hasAnswered() && !refusing.add(node.get())) {
+                        throw new StoreUnreachableException("no replica of the cluster can do this: " + last);
+                    }
                     replicas.failed(node.get());
                 } catch (SnapshotExpiredException slow) {
                     last = "a read took too long between two of its calls";
@@ -151,7 +157,7 @@ public final class RemoteStore implements Store, AutoCloseable {
         try {
             return rpc.call(node, method, request, limit).toCompletableFuture().get();
         } catch (ExecutionException failed) {
-            throw new ReplicaLostException("node " + node + ": " + failed.getCause(), failed);
+            throw new ReplicaLostException("node " + node + ": " + failed.getCause(), failed.getCause());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new StoreClosedException();

@@ -12,6 +12,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
 import dev.agora.core.rpc.InProcessNodes;
+import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.search.RemoteSearch;
@@ -122,6 +123,21 @@ class RemoteStoreTest {
 
         assertThatCode(() -> new RemoteSearch(remote, Duration.ofMillis(1)).holding(ADA, kibibyte, Duration.ZERO))
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    void passesOverEachReplicaOnlyOnceForACallThatAllFail() {
+        for (int node = 1; node <= 2; node++) {
+            wire.of(new NodeId(node)).serve("find", (_, _) -> {
+                throw new RpcException(RpcException.Kind.FAILED, "the index is damaged", null);
+            });
+        }
+        bePatient();
+
+        assertThatThrownBy(() -> remote.ask("find", new byte[0], LONG))
+                .isInstanceOf(StoreUnreachableException.class)
+                .hasMessageContaining("the index is damaged");
+        assertThat(choice.failed).hasSize(2);
     }
 
     @Test
