@@ -30,7 +30,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     /** How many first messages of each account are under way; for all threads. */
     private final Map<AccountId, Integer> greetings = new ConcurrentHashMap<>();
     /** What changed and was not looked at yet; filled by the applying thread. */
-    private final Map<AccountId, Map<ChangeType, Position>> news = new ConcurrentHashMap<>();
+    private final Map<AccountId, Set<ChangeType>> news = new ConcurrentHashMap<>();
 
     private final Throttle looks =
             new Throttle(lane, BETWEEN_LOOKS, () -> news.keySet().forEach(this::look));
@@ -101,7 +101,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         JsonNode of(AccountId account, Map<ChangeType, Position> changed, Set<ChangeType> types);
     }
 
-    private record Change(AccountId account, Map<ChangeType, Position> types, long at) {}
+    private record Change(AccountId account, Set<ChangeType> types, long at) {}
 
     private record Target(AccountId account, long subscription) {}
 
@@ -127,16 +127,20 @@ public final class Pushers implements ChangeListener, AutoCloseable {
 
     @Override
     public void changed(AccountId account, Set<ChangeType> types, Position position) {
+        note(account, types);
+    }
+
+    private void note(AccountId account, Set<ChangeType> types) {
         news.compute(account, (_, known) -> {
-            Map<ChangeType, Position> merged = known == null ? new EnumMap<>(ChangeType.class) : known;
-            types.forEach(type -> merged.merge(type, position, Pushers::later));
+            Set<ChangeType> merged = known == null ? EnumSet.noneOf(ChangeType.class) : known;
+            merged.addAll(types);
             return merged;
         });
         looks.plan();
     }
 
     private void look(AccountId account) {
-        Map<ChangeType, Position> changed = news.remove(account);
+        Set<ChangeType> changed = news.remove(account);
         if (changed == null) {
             return;
         }
@@ -188,31 +192,25 @@ public final class Pushers implements ChangeListener, AutoCloseable {
                     .orElse(List.of());
         } catch (RuntimeException unreadable) {
             UncaughtFailures.report("push", unreadable);
-            var _ = lane.after(
-                    AFTER_FAILED_READ,
-                    () -> change.types.forEach((type, position) -> changed(change.account, Set.of(type), position)));
+            var _ = lane.after(AFTER_FAILED_READ, () -> note(change.account, change.types));
             return;
         }
         for (SmallObject stored : subscriptions) {
             Subscription subscription = Subscription.decode(stored.value());
-            Map<ChangeType, Position> wanted = new EnumMap<>(change.types);
-            wanted.keySet().retainAll(subscription.types());
+            Set<ChangeType> wanted = EnumSet.copyOf(change.types);
+            wanted.retainAll(subscription.types());
             if (subscription.isVerified() && !wanted.isEmpty()) {
                 Target target = new Target(change.account, stored.id());
                 Posting posting = postings.computeIfAbsent(target, _ -> new Posting());
-                wanted.forEach((type, position) -> posting.waiting.merge(type, position, Pushers::later));
+                posting.waiting.addAll(wanted);
                 post(target, posting);
             }
         }
     }
 
-    private static Position later(Position one, Position other) {
-        return one.isAfter(other) ? one : other;
-    }
-
     /** The pending changes of one subscription. */
     private static final class Posting {
-        private final Map<ChangeType, Position> waiting = new EnumMap<>(ChangeType.class);
+        private final Set<ChangeType> waiting = EnumSet.noneOf(ChangeType.class);
         private boolean isUnderWay;
         private long notBefore = Long.MIN_VALUE;
         private int failures;
@@ -227,14 +225,14 @@ public final class Pushers implements ChangeListener, AutoCloseable {
                 ? 0
                 : Math.max(0, posting.notBefore - parts.sources.ticker().nanos());
         var _ = lane.after(Duration.ofNanos(pause), () -> {
-            Map<ChangeType, Position> sent = new EnumMap<>(posting.waiting);
+            Set<ChangeType> sent = EnumSet.copyOf(posting.waiting);
             posting.waiting.clear();
             Thread.ofVirtual().name("push-" + target.account).start(() -> attempt(target, posting, sent));
         });
     }
 
     /** Hands the outcome to the lane. An exception counts as a failed post, or this subscription would never get another. */
-    private void attempt(Target target, Posting posting, Map<ChangeType, Position> sent) {
+    private void attempt(Target target, Posting posting, Set<ChangeType> sent) {
         try {
             Outcome outcome = tell(target, sent);
             lane.execute(() -> done(target, posting, sent, outcome));
@@ -245,16 +243,14 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     }
 
     /** Posts the latest state: the node that posted before this one may have been ahead, and a client is never told of an older state after a newer one. */
-    private Outcome tell(Target target, Map<ChangeType, Position> changed) {
+    private Outcome tell(Target target, Set<ChangeType> changed) {
         if (mail.catchUp(CONFIRMATION) != Freshness.NEWEST) {
             return Outcome.UNCONFIRMED;
         }
-        Map<ChangeType, Position> latest = new EnumMap<>(changed);
-        mail.read(
-                        target.account,
-                        view -> changed.keySet().stream().collect(Collectors.toMap(type -> type, view::state)))
-                .ifPresent(states -> states.forEach((type, position) -> latest.merge(type, position, Pushers::later)));
-        return send(target, subscription -> parts.words.of(target.account, latest, subscription.types()));
+        return mail.read(target.account, view -> changed.stream().collect(Collectors.toMap(type -> type, view::state)))
+                .map(states ->
+                        send(target, subscription -> parts.words.of(target.account, states, subscription.types())))
+                .orElse(Outcome.OVER);
     }
 
     private enum Outcome {
@@ -334,7 +330,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         log.debug("removed: {}", removed);
     }
 
-    private void done(Target target, Posting posting, Map<ChangeType, Position> sent, Outcome outcome) {
+    private void done(Target target, Posting posting, Set<ChangeType> sent, Outcome outcome) {
         posting.isUnderWay = false;
         if (outcome == Outcome.OVER) {
             postings.remove(target);
@@ -342,7 +338,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         }
         Duration pause = parts.throttle;
         if (outcome != Outcome.TAKEN) {
-            sent.forEach((type, position) -> posting.waiting.merge(type, position, Pushers::later));
+            posting.waiting.addAll(sent);
         }
         if (outcome == Outcome.FAILED) {
             posting.failures = Math.min(MOST_DOUBLINGS, posting.failures + 1);

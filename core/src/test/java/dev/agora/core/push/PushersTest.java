@@ -13,6 +13,7 @@ import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.crypto.WebPushKey;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.ClusterId;
@@ -73,6 +74,7 @@ class PushersTest {
 
     private SingleNodeMail node;
     private AccountId anna;
+    private Position position = Position.NONE;
     private PushReceiver receiver;
     private TestMembers members;
     private Pushers pushers;
@@ -84,6 +86,7 @@ class PushersTest {
         node = new SingleNodeMail(folder);
         anna = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna@example.org", "hash")))
                 .account();
+        deliver();
         receiver = new PushReceiver(folder);
         members = new TestMembers(1);
         pushers = pushers(members);
@@ -154,18 +157,33 @@ class PushersTest {
                 .orElseThrow();
     }
 
-    private void change(ChangeType type, long position) {
-        pushers.changed(anna, Set.of(type), new Position(position));
+    /** Says that a type has changed. As the store does, it names the account's position, which is the state of one type at most. */
+    private void change(Pushers told, ChangeType type) {
+        told.changed(anna, Set.of(type), position);
+    }
+
+    private void deliver() {
+        node.deliver("anna@example.org", "after " + position);
+        position = node.objects.read(anna, AccountView::position).orElseThrow();
+    }
+
+    /** Awaits that post, which must have the state that {@code Email/get} gives, and no other. */
+    private void assertTellsOfEmail(int post) {
+        JsonNode told = receiver.await(post).json();
+        Position state =
+                node.objects.read(anna, view -> view.state(ChangeType.EMAIL)).orElseThrow();
+        assertThat(state).isNotEqualTo(position);
+        assertThat(told).isEqualTo(words(Map.of(ChangeType.EMAIL, state)));
     }
 
     @Test
     void postsTheTypesThatAClientWantsAndSaysWhoPosts() {
         subscribe(EnumSet.of(ChangeType.EMAIL), Optional.empty());
-        change(ChangeType.MAILBOX, 5);
-        change(ChangeType.EMAIL, 6);
+        change(pushers, ChangeType.MAILBOX);
+        change(pushers, ChangeType.EMAIL);
 
+        assertTellsOfEmail(0);
         PushReceiver.Post post = receiver.await(0);
-        assertThat(post.json().path("changed").asText()).isEqualTo("{EMAIL=6}");
         assertThat(post.headers().getFirst("TTL")).isNotBlank();
         assertThat(post.headers().getFirst("Authorization"))
                 .matches("vapid t=[\\w-]+\\.[\\w-]+\\.[\\w-]{86}, k=[\\w-]{87}");
@@ -180,7 +198,7 @@ class PushersTest {
         String key = new WebPushKey(() -> CLUSTER_KEY).publicKey();
         String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(new byte[16]);
         subscribe(EnumSet.allOf(ChangeType.class), Optional.of(new Subscription.Keys(key, secret)));
-        change(ChangeType.EMAIL, 6);
+        change(pushers, ChangeType.EMAIL);
 
         PushReceiver.Post post = receiver.await(0);
         assertThat(post.headers().getFirst("Content-Encoding")).isEqualTo("aes128gcm");
@@ -192,11 +210,12 @@ class PushersTest {
     void repeatsWhatFailedWithTheLatestState() {
         subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
         receiver.answerWith(503);
-        change(ChangeType.EMAIL, 6);
+        change(pushers, ChangeType.EMAIL);
         receiver.await(0);
-        change(ChangeType.EMAIL, 7);
+        deliver();
+        change(pushers, ChangeType.EMAIL);
 
-        assertThat(receiver.await(1).json().path("changed").asText()).isEqualTo("{EMAIL=7}");
+        assertTellsOfEmail(1);
         assertThat(receiver.count()).isEqualTo(2);
     }
 
@@ -204,9 +223,9 @@ class PushersTest {
     void repeatsAPostThatEndedInAnException() {
         subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
         isStoreAway.set(true);
-        change(ChangeType.EMAIL, 6);
+        change(pushers, ChangeType.EMAIL);
 
-        assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
+        assertTellsOfEmail(0);
         assertThat(isStoreAway).isFalse();
     }
 
@@ -235,12 +254,13 @@ class PushersTest {
                 exchange.getResponseBody().write(new byte[1024]);
             }
         });
-        change(ChangeType.EMAIL, 6);
+        change(pushers, ChangeType.EMAIL);
         receiver.await(0);
 
-        change(ChangeType.EMAIL, 7);
+        deliver();
+        change(pushers, ChangeType.EMAIL);
 
-        assertThat(receiver.await(1).json().path("changed").asText()).isEqualTo("{EMAIL=7}");
+        assertTellsOfEmail(1);
     }
 
     @ParameterizedTest
@@ -283,12 +303,12 @@ class PushersTest {
     void endsWithTheServiceThatForgotItAndWithItsCredential() {
         subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
         receiver.answerWith(410);
-        change(ChangeType.EMAIL, 6);
+        change(pushers, ChangeType.EMAIL);
         await().atMost(LONG).until(() -> subscriptions() == 0);
 
         subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
         isCurrent = false;
-        change(ChangeType.EMAIL, 7);
+        change(pushers, ChangeType.EMAIL);
         await().atMost(LONG).until(() -> subscriptions() == 0);
         assertThat(receiver.count()).isEqualTo(1);
     }
@@ -300,7 +320,7 @@ class PushersTest {
                 node.objects.read(anna, view -> view.state(ChangeType.MAILBOX)).orElseThrow();
         assertThat(latest.value()).isPositive();
 
-        change(ChangeType.MAILBOX, 0);
+        pushers.changed(anna, Set.of(ChangeType.MAILBOX), Position.NONE);
 
         assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{MAILBOX=" + latest.value() + "}");
     }
@@ -313,9 +333,9 @@ class PushersTest {
             throw new StoreClosedException();
         };
 
-        change(ChangeType.EMAIL, 6);
+        change(pushers, ChangeType.EMAIL);
 
-        assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
+        assertTellsOfEmail(0);
     }
 
     @Test
@@ -324,10 +344,10 @@ class PushersTest {
         TestMembers two = withOtherOwner();
         try (Pushers second = pushers(two)) {
             second.open();
-            second.changed(anna, Set.of(ChangeType.EMAIL), new Position(6));
+            change(second, ChangeType.EMAIL);
             two.killOthers();
 
-            assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
+            assertTellsOfEmail(0);
         }
     }
 
@@ -338,9 +358,9 @@ class PushersTest {
         two.belongTo(new ClusterId(1, 1), new ClusterId(2, 2));
         try (Pushers second = pushers(two)) {
             second.open();
-            second.changed(anna, Set.of(ChangeType.EMAIL), new Position(6));
+            change(second, ChangeType.EMAIL);
 
-            assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
+            assertTellsOfEmail(0);
         }
     }
 
@@ -366,7 +386,7 @@ class PushersTest {
                 receiver.close();
             }
 
-            change(ChangeType.EMAIL, 6);
+            change(pushers, ChangeType.EMAIL);
             await().atMost(LONG).until(() -> !log.all().isEmpty());
 
             assertThat(log.all().getFirst())
@@ -396,7 +416,7 @@ class PushersTest {
         int before = node.log.confirmedReads.get();
         long start = Ticker.system().nanos();
 
-        change(ChangeType.EMAIL, 6);
+        change(pushers, ChangeType.EMAIL);
         await().atMost(LONG).until(() -> node.log.confirmedReads.get() >= before + 3);
 
         assertThat(Duration.ofNanos(Ticker.system().nanos() - start)).isGreaterThan(Duration.ofMillis(1500));
@@ -410,12 +430,12 @@ class PushersTest {
         Ticker ticker = () -> isNoted.getAndSet(true) ? Duration.ofMinutes(2).toNanos() : 0;
         Sources sources = new Sources(WallClock.system(), ticker, RandomSource.secure());
         try (Pushers second = pushers(two, Duration.ofMinutes(5), sources)) {
-            second.changed(anna, Set.of(ChangeType.EMAIL), new Position(6));
+            change(second, ChangeType.EMAIL);
             await().atMost(LONG).untilTrue(isNoted);
             second.open();
             two.killOthers();
 
-            assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
+            assertTellsOfEmail(0);
         }
     }
 
@@ -425,10 +445,10 @@ class PushersTest {
         TestMembers two = withOtherOwner();
         try (Pushers second = pushers(two)) {
             second.open();
-            second.changed(anna, Set.of(ChangeType.EMAIL), new Position(6));
+            change(second, ChangeType.EMAIL);
             two.hangOther();
 
-            assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
+            assertTellsOfEmail(0);
         }
     }
 
