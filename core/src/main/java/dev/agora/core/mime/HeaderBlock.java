@@ -74,6 +74,11 @@ public final class HeaderBlock {
         return end;
     }
 
+    /** Whether it has more fields or octets than are looked at. */
+    public boolean isCut() {
+        return end - starts[starts.length - 1] > "\r\n".length();
+    }
+
     /** The fields whose name is accepted, as they are written, and the empty line after the header, if there is one (RFC 9051 §6.4.5.1). */
     public Slice fields(Predicate<String> accepted) {
         return compute(() -> select(accepted));

@@ -7,6 +7,11 @@ package dev.agora.core.mime;
  * @param raw all between the colon and the field's last line end, folds included
  */
 public record HeaderField(String name, String raw) {
+    /** Whether the value is as long as any that is read, so that its end may be missing. */
+    public boolean isCut() {
+        return raw.length() >= HeaderBlock.LONGEST_VALUE;
+    }
+
     /** The value on one line, trimmed. */
     public String value() {
         char[] letters = raw.toCharArray();

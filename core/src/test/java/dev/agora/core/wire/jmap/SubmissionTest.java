@@ -80,6 +80,29 @@ final class SubmissionTest extends OnJmapNode {
     }
 
     @Test
+    void sendsToNobodyWhenItCannotReadAllRecipients() throws IOException {
+        String header = FROM + "Bcc: " + ("x".repeat(200) + " <" + ANNA + ">,\r\n ").repeat(700) + ANNA + "\r\n";
+
+        assertThat(send(header, ANNA, List.of()).at("/notCreated/s/description").asText())
+                .contains("Bcc is too long", "envelope");
+        assertThat(send(header, ANNA).path("created").has("s")).isTrue();
+    }
+
+    @Test
+    void sendsNoMessageWithoutItsLastFields() throws IOException {
+        JsonNode answer = send(FROM + "X-A: a\r\n".repeat(10_000) + "Subject: s\r\n", ANNA);
+
+        assertThat(answer.at("/notCreated/s/description").asText()).contains("header is too large");
+    }
+
+    @Test
+    void sendsToAQuotedLocalPartWithABlank() throws IOException {
+        JsonNode answer = send(FROM + "To: \"anna+my lists\"@example.org\r\n", ANNA, List.of());
+
+        assertThat(answer.path("created").has("s")).as(answer.toString()).isTrue();
+    }
+
+    @Test
     void readsTheLongestAuthorWithoutRunningOutOfStack() throws IOException {
         JsonNode answer = send("From: " + "a".repeat(2000) + "\"" + "b".repeat(2000) + "\" <" + ANNA + ">\r\n", ANNA);
 
@@ -230,23 +253,25 @@ final class SubmissionTest extends OnJmapNode {
         return send(header, sender, List.of(ANNA));
     }
 
+    /** Without recipients there is no envelope. */
     private JsonNode send(String header, String sender, List<String> recipients) throws IOException {
         try (Spool spool = node.node.spool((header + "\r\ntext\r\n").getBytes(StandardCharsets.UTF_8))) {
             var _ = node.node.mail.append(
                     node.account, new MailboxId(1), List.of(new MailService.NewMail(spool, Set.of(), Instant.EPOCH)));
         }
         var calls = Json.array();
-        var envelope = calls.addArray()
+        var submission = calls.addArray()
                 .add("EmailSubmission/set")
                 .addObject()
                 .putObject("create")
                 .putObject("s")
                 .put("identityId", "i1")
-                .put("emailId", "e1")
-                .putObject("envelope");
+                .put("emailId", "e1");
         calls.withArray("/0").add("0");
-        envelope.putObject("mailFrom").put("email", sender);
-        recipients.forEach(recipient -> envelope.withArray("rcptTo").addObject().put("email", recipient));
+        for (String recipient : recipients) {
+            submission.withObject("/envelope/mailFrom").put("email", sender);
+            submission.withArray("/envelope/rcptTo").addObject().put("email", recipient);
+        }
         return node.call(calls).at("/0/1");
     }
 }

@@ -50,7 +50,12 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
     /** Fields for the sender's eyes, and those that the last delivery wrote. */
     private static final Set<String> LEFT_OUT = Set.of("bcc", "resent-bcc", "return-path", "delivered-to");
 
-    private static final Pattern ADDRESS = Pattern.compile("[^\\s<>\\p{Cntrl}]+@[^\\s<>@\\p{Cntrl}]+");
+    private static final Set<String> RECIPIENTS = Set.of("to", "cc", "bcc");
+
+    /** Only a quoted local part may have blanks (RFC 5321 §4.1.2). */
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?:[^\\s<>\\p{Cntrl}]+|\"[ -~&&[^\"<>\\\\]]++\")@[^\\s<>@\\p{Cntrl}]+");
+
     private static final String MAIL_FROM = "mailFrom";
     private static final String RCPT_TO = "rcptTo";
     private static final String EMAIL = "email";
@@ -58,8 +63,10 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
     /** Reads a message and decides who gets it: {@code given}, or all whom it names. @throws MethodError when it may not be sent */
     static OutgoingMessage of(SetCall call, EmailObject email, ObjectNode identity, JsonNode given) {
         MimePart message = message(call, email);
-        Envelope.Participants who = message.envelope().participants();
-        if (HeaderForm.addresses(who.from()).isEmpty()) {
+        if (message.headerBlock().isCut()) {
+            throw new MethodError("invalidEmail", "the header is too large to be sent whole: leave fields away");
+        }
+        if (HeaderForm.addresses(message.envelope().participants().from()).isEmpty()) {
             throw new MethodError("invalidEmail", "the message has no From").about("from");
         }
         require(call, authors(message), "forbiddenFrom");
@@ -67,12 +74,7 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
                 ? given.path(MAIL_FROM).path(EMAIL).asText()
                 : identity.path(EMAIL).asText();
         require(call, List.of(sender), "forbiddenMailFrom");
-        Set<String> recipients = new LinkedHashSet<>(
-                given.has(RCPT_TO)
-                        ? texts(given.get(RCPT_TO))
-                        : Stream.of(who.to(), who.cc(), who.bcc())
-                                .flatMap(addresses -> texts(HeaderForm.addresses(addresses)).stream())
-                                .toList());
+        Set<String> recipients = new LinkedHashSet<>(given.has(RCPT_TO) ? texts(given.get(RCPT_TO)) : named(message));
         requireRecipients(recipients);
         requirePlain(given);
         return new OutgoingMessage(
@@ -96,6 +98,23 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
     /** A message cannot be sent now. A call that has sent others must go on, or those would stay drafts. */
     static MethodError deferred(SetCall call, String reason) {
         return new MethodError(call.hasChanged() ? "rateLimit" : "serverUnavailable", reason);
+    }
+
+    /** The addresses in To, Cc and Bcc. */
+    private static List<String> named(MimePart message) {
+        for (HeaderField field : message.headerBlock().fields()) {
+            String name = LinearText.lower(field.name());
+            if (field.isCut() && RECIPIENTS.contains(name)) {
+                throw new MethodError(
+                                "invalidEmail",
+                                field.name() + " is too long to be read whole: give the recipients in an envelope")
+                        .about(name);
+            }
+        }
+        Envelope.Participants who = message.envelope().participants();
+        return Stream.of(who.to(), who.cc(), who.bcc())
+                .flatMap(addresses -> texts(HeaderForm.addresses(addresses)).stream())
+                .toList();
     }
 
     /** The addresses in all From and Sender fields that go out. The envelope of a message has only the first ones. */
