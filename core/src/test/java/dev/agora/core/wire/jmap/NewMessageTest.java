@@ -55,6 +55,27 @@ final class NewMessageTest extends OnJmapNode {
         assertThat(email.at("/attachments/0/size").asInt()).isEqualTo("Subject: a".length());
     }
 
+    /** An upload answers with the type that it was sent with. */
+    @Test
+    void takesATypeWithParameters() throws IOException {
+        JsonNode email =
+                written("`attachments`: [{`blobId`: `#b`, `type`: `text/csv; charset=koi8-r`}]", "`attachments`");
+
+        assertThat(email.at("/attachments/0/type").asText()).isEqualTo("text/csv");
+        assertThat(email.at("/attachments/0/charset").asText()).isEqualTo("koi8-r");
+    }
+
+    /** RFC 8620 §5.3. */
+    @Test
+    void isAPatchOfItself() throws IOException {
+        JsonNode email = written("`subject`: `a`", "`bodyStructure`, `headers`, `header:Subject:asText`");
+        String update = "[`Email/set`, {`update`: {" + email.path("id") + ": %s}}, `1`]";
+
+        assertThat(last(update.formatted(email)).path("updated")).hasSize(1);
+        assertThat(last(update.formatted("{`header:Subject:asText`: `b`}")).path("notUpdated"))
+                .hasSize(1);
+    }
+
     @Test
     void isRefusedWhereAListIsExpectedAndATextIsGiven() throws IOException {
         for (String property : new String[] {"header:X-Tag:asText:all", "attachments"}) {

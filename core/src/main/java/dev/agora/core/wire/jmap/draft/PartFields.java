@@ -21,7 +21,7 @@ final class PartFields {
     private final Set<String> names = new HashSet<>();
     private final ObjectNode part;
 
-    /** The value of a Content-Type field that the client gives; the server adds parameters to it. */
+    /** The value of a Content-Type field that the client gives, or a type with parameters; the server adds parameters to it. */
     private String givenType = "";
 
     PartFields(ObjectNode part) {
@@ -46,12 +46,17 @@ final class PartFields {
                 }
             });
         }
+        String type = text("type", "");
+        if (givenType.isEmpty() && type.contains(";")) { // As an upload answers it.
+            givenType = matching("[ -~]{1,900}", type, "type");
+        }
         return this;
     }
 
     /** The media type in small letters, by its property or its field; empty when the client names none. */
     String type() {
-        return LinearText.lower(text("type", parsedType().value()));
+        String type = text("type", givenType);
+        return LinearText.lower(type.equals(givenType) ? parsedType().value() : type);
     }
 
     private FieldValue parsedType() {

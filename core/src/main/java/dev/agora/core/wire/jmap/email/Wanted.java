@@ -48,6 +48,7 @@ record Wanted(
             "attachments");
     private static final List<String> DEFAULT_OF_GET =
             Stream.concat(STORED.stream(), DEFAULT.stream()).toList();
+    private static final Set<String> NOT_DEFAULT = Set.of("bodyStructure", "headers");
     private static final List<String> DEFAULT_OF_PARTS = List.of(
             "partId", "blobId", "size", "name", "type", "charset", "disposition", "cid", "language", "location");
 
@@ -61,9 +62,12 @@ record Wanted(
 
     /** One property alone; empty when messages have none of that name. */
     static Optional<Wanted> of(String property) {
-        return DEFAULT_OF_GET.contains(property)
-                ? Optional.of(new Wanted(
-                        List.of(property), List.of(), DEFAULT_OF_PARTS, List.of(), new Values(false, false, false, 0)))
+        boolean isNamed = DEFAULT_OF_GET.contains(property) || NOT_DEFAULT.contains(property);
+        List<String> names = isNamed ? List.of(property) : List.of();
+        List<HeaderProperty> headers = HeaderProperty.ofNew(property).stream().toList();
+        return isNamed || !headers.isEmpty()
+                ? Optional.of(
+                        new Wanted(names, headers, DEFAULT_OF_PARTS, List.of(), new Values(false, false, false, 0)))
                 : Optional.empty();
     }
 
@@ -74,11 +78,8 @@ record Wanted(
 
     private static Wanted of(Arguments arguments, List<String> otherwise) {
         List<HeaderProperty> headers = new ArrayList<>();
-        List<String> properties = named(
-                arguments.texts("properties").orElse(otherwise),
-                headers,
-                Set.of("bodyStructure", "headers"),
-                DEFAULT_OF_GET);
+        List<String> properties =
+                named(arguments.texts("properties").orElse(otherwise), headers, NOT_DEFAULT, DEFAULT_OF_GET);
         List<HeaderProperty> partHeaders = new ArrayList<>();
         List<String> partProperties = named(
                 arguments.texts("bodyProperties").orElse(DEFAULT_OF_PARTS),
