@@ -24,6 +24,8 @@ final class SaslDialogue {
     /** Open logins that are kept. A further one ends the oldest, because Postfix does not tell when its client has left. */
     private static final int MOST_OPEN = 64;
 
+    private static final String BLOCKED = "the address is blocked";
+
     private final Authenticator accounts;
     private final PeerGate gate;
     private final RandomSource random;
@@ -97,8 +99,8 @@ final class SaslDialogue {
         if (login == null) {
             return failed(id, "no such login is open");
         }
-        if (!login.peer.map(gate::admits).orElse(true)) {
-            return failed(id, "the address is blocked");
+        if (isBlocked(login)) {
+            return failed(id, BLOCKED);
         }
         String text;
         try {
@@ -106,7 +108,11 @@ final class SaslDialogue {
         } catch (IllegalArgumentException malformed) {
             return failed(id, "the response is not in Base64");
         }
-        return switch (login.mechanism.respond(text)) {
+        Step step = login.mechanism.respond(text);
+        if (isBlocked(login)) { // Guesses that were waiting when the block came get no verdict.
+            return failed(id, BLOCKED);
+        }
+        return switch (step) {
             case Step.Challenge(String next) -> {
                 open.put(id, login);
                 yield challenge(id, next);
@@ -115,6 +121,10 @@ final class SaslDialogue {
             case Step.Malformed(String reason) -> failed(id, reason);
             case Step.OtherUser _ -> failed(id, "one user cannot log in as another");
         };
+    }
+
+    private boolean isBlocked(Login login) {
+        return !login.peer.map(gate::admits).orElse(true);
     }
 
     private static String challenge(String id, String text) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,16 @@ class SaslDialogueTest {
         String right = base64("\0ada\0right");
         assertThat(dialogue.answer("CONT\t65\t" + right)).contains("OK\t65\tuser=ada@example.org");
         assertThat(dialogue.answer("CONT\t1\t" + right)).contains("FAIL\t1\treason=no such login is open");
+    }
+
+    @Test
+    void givesNoVerdictToAClientThatWasBlockedWhileItsGuessWaited() {
+        AtomicBoolean isAdmitted = new AtomicBoolean(true);
+        SaslDialogue blocking =
+                new SaslDialogue(new Accounts(), _ -> isAdmitted.getAndSet(false), RandomSource.secure());
+
+        assertThat(blocking.answer("AUTH\t1\tPLAIN\trip=192.0.2.1\tresp=" + base64("\0ada\0right")))
+                .contains("FAIL\t1\treason=the address is blocked");
     }
 
     @Test
