@@ -159,7 +159,7 @@ public record AdminMethod(
                     "from"),
             change(
                     "x:BlockedAddress/block",
-                    "Blocks an address or a range on all nodes; without forMillis until it is lifted. Over HTTP, a range that has the address of the caller is refused.",
+                    "Blocks an address or a range on all nodes; without forMillis until it is lifted. Over HTTP, a range that has the address of the caller is refused, and so is a result reference.",
                     "{\"address\":\"198.51.100.0/28\",\"reason\":\"guesses passwords\",\"forMillis\":86400000}",
                     "blocked {address}: {reason}",
                     StateCheck.ARGUMENT),

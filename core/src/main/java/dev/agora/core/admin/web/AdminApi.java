@@ -69,11 +69,12 @@ public final class AdminApi {
         return processor.writes(request);
     }
 
-    /** Whether a request would block its own sender, who could then neither read the answer nor lift the block. */
+    /** Whether a request may block its own sender, who could then neither read the answer nor lift the block. A result reference may stand for any address. */
     static boolean blocks(JmapRequest request, InetAddress sender) {
         return request.calls().stream()
                 .filter(call -> call.method().equals("x:BlockedAddress/block"))
-                .anyMatch(call -> covers(call.arguments().path("address").asText(), sender));
+                .anyMatch(call -> call.arguments().has("#address")
+                        || covers(call.arguments().path("address").asText(), sender));
     }
 
     private static boolean covers(String range, InetAddress address) {

@@ -75,7 +75,7 @@ public final class AdminSite implements HttpService {
                         throw RequestError.http(
                                 403,
                                 "you come from " + exchange.peer().getHostAddress()
-                                        + ", so this block would shut you out: give a smaller range, or use 'agora address block' on a node");
+                                        + ", so this block could shut you out: write out a range without that address, or use 'agora address block' on a node");
                     }
                     AdminReplies.json(exchange, api.answer(calls, who, () -> signIn.hasExpired(exchange)));
                 });

@@ -83,9 +83,10 @@ final class AdminSiteTest extends OnAdminSite {
         assertThat(sessionStatus("Cookie", cookie)).isEqualTo(403);
     }
 
-    @Test
-    void refusesABlockThatWouldShutOutItsSender() throws Exception {
-        String block = calling("x:BlockedAddress/block").replace("{}", "{\"address\":\"0.0.0.0/0\"}");
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"address\":\"0.0.0.0/0\"}", "{\"#address\":{\"resultOf\":\"0\"}}"})
+    void refusesABlockThatCouldShutOutItsSender(String arguments) throws Exception {
+        String block = calling("x:BlockedAddress/block").replace("{}", arguments);
 
         HttpResponse<String> answer = api(signIn(ADMIN), block);
 
