@@ -16,6 +16,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.net.PemTlsContext;
 import dev.agora.spi.TlsMaterial;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,7 +116,11 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
             throw new IOException(refusal(files, unusable), unusable);
         }
         certificates.renewOwn();
-        certificates.lookAtStored(); // Shows the files where nothing is stored.
+        try {
+            certificates.lookAtStored(); // Shows the files where nothing is stored.
+        } catch (UnavailableException unreadable) {
+            certificates.arrange(); // The node must start: only then is a damaged store replaced.
+        }
         if (certificates.shown.isEmpty()) {
             certificates.close();
             throw new IOException("no certificate can be shown: " + certificates.lastProblem);
@@ -152,10 +158,22 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
 
     /** When the first of the certificates ends that clients may need. */
     Optional<Instant> firstEnd() {
-        List<KeyedChain> all = known;
-        return (isOperatorsFiles || all.isEmpty() ? shown.stream().map(Shown::chain) : all.stream())
-                .map(KeyedChain::ends)
-                .min(Instant::compareTo);
+        List<KeyedChain> needed = needed();
+        return (needed.isEmpty() ? chains() : needed)
+                .stream().map(KeyedChain::ends).min(Instant::compareTo);
+    }
+
+    /** Those that the operator has to keep valid. A stored one that has expired is among them until another one is shown for each of its names. */
+    private List<KeyedChain> needed() {
+        if (!isOperatorsFiles) {
+            return known;
+        }
+        List<KeyedChain> inUse = chains();
+        Predicate<String> isServed = name -> inUse.stream().anyMatch(chain -> chain.isFor(name));
+        return Stream.concat(
+                        inUse.stream(),
+                        known.stream().filter(chain -> !chain.names().stream().allMatch(isServed)))
+                .toList();
     }
 
     /** What an operator should mend before clients complain. */
@@ -172,7 +190,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
 
     private List<String> expiries() {
         Instant now = clock.instant();
-        return (isOperatorsFiles ? shown.stream().map(Shown::chain) : known.stream())
+        return needed().stream()
                 .filter(chain -> chain.endsSoon(now))
                 .map(chain -> "the certificate for " + String.join(", ", chain.names())
                         + (now.isBefore(chain.ends()) ? " expires at " : " expired at ") + chain.ends()

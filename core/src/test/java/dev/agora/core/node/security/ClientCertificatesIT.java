@@ -265,6 +265,18 @@ class ClientCertificatesIT {
     }
 
     @Test
+    void goesOnWarningOfAnExpiredCertificateBesideItsFiles() throws IOException {
+        KeyedChain expired = issued(5000, "imap.example.net");
+        stored("secret").put(expired);
+        stored("secret").put(issued(5001, "localhost"));
+
+        try (ClientCertificates here = start(FileUse.SHARED, "secret")) {
+            assertThat(here.warnings()).singleElement().asString().contains("imap.example.net", "expired at");
+            assertThat(here.firstEnd()).contains(expired.ends());
+        }
+    }
+
+    @Test
     void warnsOfBrokenFilesUntilTheyAreMended() throws IOException {
         try (ClientCertificates here = start(FileUse.ALONE, "secret")) {
             List<ClientCertificates.Shown> before = here.shown();
