@@ -2,8 +2,10 @@ package dev.agora.core.mail.importing;
 
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.DeliveryFingerprint;
+import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
+import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
@@ -450,6 +452,7 @@ public final class DirectoryImport {
         BlobId blob = email.content().blob();
         Optional<List<String>> envelope = envelope(email);
         boolean isDelivery = envelope.isPresent()
+                && isOwner(origin, account, envelope.get().getLast())
                 && origin.store
                         .read(reads -> reads.messages(account.id())
                                 .firstOf(
@@ -468,6 +471,16 @@ public final class DirectoryImport {
                                 account.address(),
                                 email.id().toString()),
                         blob);
+    }
+
+    /** Whether mail to an address goes to this account. A former owner may hold the same bytes, and only one of the two can have the delivery's fingerprint. */
+    private static boolean isOwner(Origin origin, StoredAccount account, String recipient) {
+        String address = AccountView.plain(recipient.replace("\"", ""));
+        return origin.store
+                .read(reads -> reads.account(address)
+                        .or(() -> DomainSpelling.other(address).flatMap(reads::account)))
+                .filter(owner -> owner.id().equals(account.id()))
+                .isPresent();
     }
 
     /** Sender and recipient of a message that came by LMTP. */

@@ -9,6 +9,7 @@ import dev.agora.core.store.command.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,24 @@ class ReusedAddressTest {
             kept.write(new Command.SetAlias(ANN, "eve@example.org", true));
 
             assertThat(run(kept)).contains(" 0 messages stored", "1 left out");
+        }
+    }
+
+    @Test
+    void keepsTheSameReportForBothHoldersOfAnAlias() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount("eve@example.org", "another hash"));
+            for (String holder : List.of(ANN, "eve@example.org")) {
+                old.write(new Command.SetAlias(holder, "ops@example.org", true));
+                old.deliverWhole("ops@example.org", "Subject: all is well\r\n\r\n");
+                old.write(new Command.SetAlias(holder, "ops@example.org", false));
+            }
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            kept.store.beginEpoch(7, Instant.EPOCH);
+
+            assertThat(run(kept)).contains(" 2 messages stored");
+            assertThat(run(kept)).contains(" 0 messages stored");
         }
     }
 
