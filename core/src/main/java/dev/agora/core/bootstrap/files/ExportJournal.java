@@ -17,8 +17,8 @@ import java.util.Optional;
 
 /**
  * The file that marks a directory as the export of one account, and is locked while an export runs. Its first line names the account and the form. Each other line,
- * {@code UIDVALIDITY OCTETS UIDS MAILBOX}, says that an mbox file has grown to a length by these messages; a length of 0 begins the file anew. Confined to the
- * command that exports.
+ * {@code UIDVALIDITY OCTETS UIDS MAILBOX}, says that an mbox file has grown to a length by these messages; a length of 0 begins the file anew. A folder of a Maildir has only
+ * such a beginning. Confined to the command that exports.
  */
 final class ExportJournal implements AutoCloseable {
     private static final String FILE = "agora-export.dat";

@@ -19,6 +19,8 @@ final class GmailLanguage {
             "Inbox", "Archived", "Unread", "Opened", "Sent", "Drafts", "Trash", "Starred", "Important", "Category ");
     /** Portuguese shares "Enviado" and "Importante" with Spanish, and "Important" is French too: they show no language. */
     private static final Pattern SHARED = Pattern.compile("Enviados?|Importante?s?");
+    /** These choose among the known languages, but do not prove that it is one of them: Dutch has "Inbox", and Czech "Kategorie". */
+    private static final Pattern NO_PROOF = Pattern.compile("Inbox|Kategorie.*");
     /** Google publishes no list. The names are those that other importers and their samples have; English is first, and wins a tie. */
     private static final List<List<Pattern>> LANGUAGES = List.of(
             names("Inbox;Archived;Unread;Opened;Sent;Drafts?;Trash;Starred;Important;Category .*"),
@@ -31,6 +33,7 @@ final class GmailLanguage {
                             + "Categoría:.*"));
 
     private final Map<List<Pattern>, Integer> votes = new HashMap<>();
+    private boolean isKnown;
 
     private static List<Pattern> names(String patterns) {
         return Pattern.compile(";")
@@ -45,6 +48,7 @@ final class GmailLanguage {
             for (String label : labels) {
                 if (!SHARED.matcher(label).matches() && english(label, language).isPresent()) {
                     votes.merge(language, 1, Integer::sum);
+                    isKnown |= !NO_PROOF.matcher(label).matches();
                 }
             }
         }
@@ -64,6 +68,6 @@ final class GmailLanguage {
 
     /** Whether the messages so far had labels by which a language is known. */
     boolean isKnown() {
-        return !votes.isEmpty();
+        return isKnown;
     }
 }

@@ -54,6 +54,9 @@ final class MaildirTarget implements MailTarget {
         folder = name.equals("INBOX") ? root : root.resolve(FolderNames.ofMaildir(name));
         create();
         flags = MaildirFlags.read(folder);
+        boolean isOwnFolder = journal.of(name)
+                .filter(saved -> saved.uidValidity() == validity)
+                .isPresent();
         UidSet.Builder present = new UidSet.Builder();
         for (String part : List.of("tmp", "new", "cur")) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve(part))) {
@@ -66,11 +69,14 @@ final class MaildirTarget implements MailTarget {
                         Files.delete(file);
                     } else if (Long.parseLong(own.group(1)) == validity) {
                         present.add(Long.parseLong(own.group(2)));
-                    } else {
+                    } else if (!isOwnFolder) { // Else a mail program has moved it here.
                         return Place.Taken.byEarlierMailbox(folder);
                     }
                 }
             }
+        }
+        if (!isOwnFolder) {
+            journal.add(name, new ExportJournal.Saved(validity, 0, UidSet.EMPTY));
         }
         return new Place.Open(present.build());
     }

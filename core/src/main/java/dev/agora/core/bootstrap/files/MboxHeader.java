@@ -38,6 +38,9 @@ final class MboxHeader {
             "status", Pattern.compile("\\s*+[RONUr]*[ADFT]*\\s*"),
             "x-status", Pattern.compile("[RONUADFTCGHIKPQSW$\\s]*"));
 
+    /** Letters that only KMail writes into {@code X-Status}. Its F means forwarded, and its T that there is an attachment. */
+    private static final Pattern OF_KMAIL = Pattern.compile("[RONUCGHIKPQSW]");
+
     private static final Set<String> OF_GMAIL = Set.of("x-gm-thrid", "x-gmail-labels");
     private static final Set<String> OF_MAIL =
             Set.of("return-path", "received", "message-id", "from", "date", "x-mozilla-status");
@@ -134,13 +137,14 @@ final class MboxHeader {
     List<String> flags() {
         List<String> flags = new ArrayList<>();
         String status = own.getOrDefault("status", "") + own.getOrDefault("x-status", "");
+        boolean isKMail = OF_KMAIL.matcher(own.getOrDefault("x-status", "")).find();
         int mozilla = mozilla();
         add(flags, "\\Seen", status.contains("R") || (mozilla & 0x1) != 0);
         add(flags, "\\Answered", status.contains("A") || (mozilla & 0x2) != 0);
-        add(flags, "\\Flagged", status.contains("F") || (mozilla & 0x4) != 0);
+        add(flags, "\\Flagged", status.contains(isKMail ? "G" : "F") || (mozilla & 0x4) != 0);
         add(flags, "\\Deleted", status.contains("D") || (mozilla & 0x8) != 0);
-        add(flags, "\\Draft", status.contains("T"));
-        add(flags, "$Forwarded", (mozilla & 0x1000) != 0);
+        add(flags, "\\Draft", !isKMail && status.contains("T"));
+        add(flags, "$Forwarded", (isKMail && status.contains("F")) || (mozilla & 0x1000) != 0);
         String keywords = own.getOrDefault("x-keywords", "") + " " + own.getOrDefault("x-mozilla-keys", "");
         for (String keyword : keywords.strip().split("\\s+", -1)) {
             add(flags, keyword, !keyword.isEmpty());

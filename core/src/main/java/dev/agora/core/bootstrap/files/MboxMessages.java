@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -20,8 +21,8 @@ final class MboxMessages {
     /** How much of a header is looked at, behind a line {@code From} without a date. */
     private static final int HEADER_AHEAD = 8 * 1024;
 
-    private static final Pattern BEHIND_BODY = Pattern.compile("(?s)\r?\n?(From .*)?");
-    private static final int BEHIND_BODY_BYTES = "\r\nFrom ".length();
+    /** From the last octet of a body on: the end of the file, or a line {@code From} and what follows it. */
+    private static final Pattern BEHIND_BODY = Pattern.compile("(?s).\r?\n?|(?:.\r?)?\n(From [^\n]*\n?)(.*)");
     /** After so many messages from Gmail, one of its own labels must have been among them. */
     private static final int ENOUGH_LABELLED = 50;
 
@@ -128,9 +129,7 @@ final class MboxMessages {
         } else if (lines.isBlank()) {
             beginMessage()
                     .length()
-                    .filter(length -> lines.ahead(length, BEHIND_BODY_BYTES)
-                            .filter(BEHIND_BODY.asMatchPredicate())
-                            .isPresent())
+                    .filter(length -> endsMessage(lines, length))
                     .ifPresent(length -> bodyEnd = lines.offset() + lines.length() + length);
             isLineHeld = true;
         } else {
@@ -139,6 +138,14 @@ final class MboxMessages {
                 beginMessage();
             }
         }
+    }
+
+    /** Whether a body of that length is followed by another message, or by nothing. The length may be the sender's. */
+    private static boolean endsMessage(LinePieces lines, long length) {
+        Matcher behind =
+                BEHIND_BODY.matcher(lines.ahead(length - 1, HEADER_AHEAD).orElse(""));
+        return behind.matches()
+                && (behind.group(1) == null || MboxSeparator.is(behind.group(1)) || MboxHeader.begins(behind.group(2)));
     }
 
     private void takeBody(LinePieces lines) throws IOException {

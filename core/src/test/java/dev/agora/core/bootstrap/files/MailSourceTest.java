@@ -19,6 +19,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files that other software wrote. */
@@ -98,6 +99,17 @@ class MailSourceTest {
                 .containsExactly(
                         "[INBOX] [\\Seen, \\Answered, \\Flagged, one, two] 2026-01-01T10:00:00Z Subject: mutt\r\n\r\na\r\n",
                         "[INBOX] [\\Seen, \\Flagged, $Forwarded] 2026-01-01T10:00:00Z Subject: Thunderbird\r\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"RT|[\\Seen]", "RGC|[\\Seen, \\Flagged]", "UFC|[$Forwarded]", "FT|[\\Flagged, \\Draft]"})
+    void tellsTheLettersOfKMailFromThoseOfOthers(String letters, String flags) throws IOException {
+        assertThat(mbox(FROM + "A: b\nX-Status: " + letters + "\n"))
+                .singleElement()
+                .asString()
+                .startsWith("[INBOX] " + flags);
     }
 
     @Test
@@ -349,6 +361,15 @@ class MailSourceTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"A word ", "A line\n"})
+    void ignoresALengthThatLeadsToTheWordFromInALaterMessage(String text) throws IOException {
+        String skipped = "first\n\n" + FROM + "A: c\n\n" + text;
+
+        assertThat(mbox(FROM + "A: b\nContent-Length: " + skipped.length() + "\n\n" + skipped + "From me\n"))
+                .hasSize(2);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"From ", "From - ", "From a@b Thu, 1 Jan 2026 10:00:00 +0000", "From a@b 2026-01-01"})
     void findsMessagesBehindSeparatorsWithOtherDates(String separator) throws IOException {
         String message = "To: a\n b\nDate: c\n\nFrom here on\nNote: prose\n";
@@ -433,7 +454,9 @@ class MailSourceTest {
         Arrays.fill(labels, "Caixa de entrada,Enviado,Importante,Spam");
 
         assertThat(takeout(labels)).hasSize(201).element(49).asString().contains("left out", "language to English");
-        assertThat(takeout("Posta in arrivo")).last().asString().contains("language to English");
+        for (String other : List.of("Posta in arrivo", "Inbox,Ongelezen", "Kategorie Aktualizace")) {
+            assertThat(takeout(other)).last().asString().contains("language to English");
+        }
     }
 
     @Test

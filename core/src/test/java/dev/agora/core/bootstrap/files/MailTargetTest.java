@@ -109,6 +109,14 @@ class MailTargetTest {
     }
 
     @Test
+    void goesOnInAFolderIntoWhichAMailProgramHasMovedAMessage() throws IOException {
+        goOn(MailTarget.maildir(home, ANN), 0, 1);
+        Files.writeString(home.resolve("cur/0.V" + (VALIDITY + 1) + "U2.agora:2,"), "Subject: from the archive\n");
+
+        goOn(MailTarget.maildir(home, ANN), 1, 2);
+    }
+
+    @Test
     void refusesAnotherMailboxOfTheSameName() throws IOException {
         goOn(MailTarget.maildir(home.resolve("a"), ANN), 0, 1);
         goOn(MailTarget.mbox(home.resolve("b"), ANN), 0, 1);
