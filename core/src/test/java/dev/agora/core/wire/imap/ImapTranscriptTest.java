@@ -96,6 +96,25 @@ final class ImapTranscriptTest extends OneImapNode {
         }
     }
 
+    /** RFC 7162 §3.2.6. */
+    @Test
+    void tellsWhatVanishedEarlierBeforeTheFlagsThatAnotherClientChanged() throws IOException {
+        try (Socket socket = connect()) {
+            send(
+                    socket,
+                    "a LOGIN anna secret\r\nb ENABLE QRESYNC\r\nc APPEND INBOX {1+}\r\nx (\\Deleted) {1+}\r\ny\r\n");
+            send(socket, "d SELECT INBOX\r\ne EXPUNGE\r\n");
+            readUntil(socket, "EXPUNGE completed\r\n");
+            talk("a LOGIN anna secret\r\nb SELECT INBOX\r\nc STORE 1 +FLAGS (\\Flagged)\r\nd LOGOUT\r\n");
+
+            send(socket, "f UID FETCH 1:2 FLAGS (CHANGEDSINCE 1 VANISHED)\r\n");
+
+            assertThat(readUntil(socket, "f OK"))
+                    .startsWith("* VANISHED (EARLIER) 2\r\n")
+                    .contains("\\Flagged");
+        }
+    }
+
     /** The index must not rule out what the header has and the envelope lacks. */
     @Test
     void findsAnAddressAsTheHeaderSpellsIt() throws IOException {

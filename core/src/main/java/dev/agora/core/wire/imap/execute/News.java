@@ -160,11 +160,17 @@ final class News {
             return false;
         }
         client.selected().beginCommand();
+        // RFC 7162 §3.2.6: no FETCH comes before VANISHED (EARLIER), and it asks for expunges, whatever NOTIFY says.
+        boolean asksForVanished = command instanceof ImapCommand.Fetch fetch && fetch.vanished();
         if (!isAnsweredFirst(command)) {
-            tell(arrived() || isHeard, !command.usesNumbers(), command.uid(), mayTellFlags(command));
+            tell(
+                    arrived() || isHeard,
+                    !command.usesNumbers(),
+                    command.uid(),
+                    !asksForVanished && mayTellFlags(command));
         }
-        if (!wantsMessages() && command instanceof ImapCommand.Fetch fetch && fetch.vanished()) {
-            tellAll(true); // RFC 7162 §3.2.6: it asks for expunges, whatever NOTIFY says.
+        if (!wantsMessages() && asksForVanished) {
+            tellAll(true);
         }
         return !client.connection.isClosing();
     }
