@@ -182,6 +182,9 @@ public final class UidSet {
         private final RoaringBitmapWriter<RoaringBitmap> writer =
                 RoaringBitmapWriter.writer().runCompress(true).get();
 
+        /** Apart from the writer, which corrupts its set when ranges and single UIDs come out of order. */
+        private final RoaringBitmap ranges = new RoaringBitmap();
+
         /** Adds a UID; quickest in ascending order. */
         public Builder add(long uid) {
             writer.add((int) uid);
@@ -190,13 +193,14 @@ public final class UidSet {
 
         /** Adds neighbours, both ends included. */
         public Builder add(long first, long last) {
-            writer.add(first, last + 1);
+            ranges.add(first, last + 1);
             return this;
         }
 
         /** The set of what was added. */
         public UidSet build() {
             RoaringBitmap uids = writer.get();
+            uids.or(ranges);
             return uids.isEmpty() ? EMPTY : new UidSet(uids);
         }
     }

@@ -17,6 +17,13 @@ class UidSetTest {
     }
 
     @Test
+    void gathersRangesAndSingleUidsInAnyOrder() {
+        UidSet set = new UidSet.Builder().add(70_010).add(1, 2).add(70_000).build();
+
+        assertThat(set).isEqualTo(of(List.of(1L, 2L, 70_000L, 70_010L)));
+    }
+
+    @Test
     void numbersWhatASortedSetNumbers() {
         UidSet set = of(UIDS);
 
