@@ -87,7 +87,7 @@ final class Relations {
     /** A proxy may claim any address, that of a trusted MTA too. */
     private void proxiesAreNamed() {
         for (String key : List.of("proxy.imap-ips", "proxy.lmtp-ips", "proxy.jmap-ips", "proxy.http-ips")) {
-            if (values.list(key, String.class).stream().anyMatch(range -> range.endsWith("/0"))) {
+            if (values.list(key, String.class).stream().anyMatch(range -> range.matches(".*/0+"))) {
                 values.refuse(key, "lets everybody claim any address: name your proxies");
             }
         }

@@ -13,6 +13,11 @@ public final class ListenException extends RuntimeException {
         super(describe(config, cause), cause);
     }
 
+    /** Whether the address is none of this machine. No other port would help then. */
+    boolean isForeignAddress() {
+        return LinearText.lower(String.valueOf(getMessage())).contains("assign requested address");
+    }
+
     private static String describe(ListenerConfig config, Throwable cause) {
         HostPort address = config.address();
         String reason = String.valueOf(cause.getMessage());

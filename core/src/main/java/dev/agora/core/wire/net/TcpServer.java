@@ -108,7 +108,7 @@ public class TcpServer implements AutoCloseable {
         }
     }
 
-    /** Binds every listener. @throws ListenException when a required one cannot be bound; nothing listens then */
+    /** Binds every listener. @throws ListenException when a required one cannot be bound, or an address is none of this machine; nothing listens then */
     public void start() {
         for (ListenerConfig listener : listeners) {
             ChannelFuture future = bootstrap(listener)
@@ -125,7 +125,7 @@ public class TcpServer implements AutoCloseable {
                 continue;
             }
             ListenException failure = new ListenException(listener, causeOf(future));
-            if (listener.isRequired()) {
+            if (listener.isRequired() || failure.isForeignAddress()) {
                 close();
                 throw failure;
             }

@@ -150,6 +150,15 @@ final class TcpServerTest {
     }
 
     @Test
+    void doesNotRunWithoutAListenerWhoseAddressIsNoneOfThisMachine() {
+        ListenerConfig foreign = new ListenerConfig("test", new HostPort("192.0.2.1", 0), false, "test.port", false);
+        try (TcpServer server = new TcpServer(
+                "test", List.of(foreign), limits(1), TlsContextSource.none(), Greeting::new, "", Ticker.system())) {
+            assertThatThrownBy(server::start).hasMessageContaining("belongs to this machine");
+        }
+    }
+
+    @Test
     void refusesOneConnectionTooMany() throws IOException {
         try (TcpServer server = server(0, true, 1)) {
             server.start();
