@@ -147,7 +147,7 @@ public final class AnsweringDelivery implements DeliveryService, AutoCloseable {
         try {
             List<String> own = mail.read(account, AccountView::addresses).orElse(List.of());
             Vacation vacation = vacation(account);
-            String name = AccountView.plain(sender) + " " + vacation.handle();
+            String name = VacationRules.person(sender) + " " + vacation.handle();
             Turns.takeFor(account);
             String from =
                     Turns.whole(() -> VacationRules.addressed(own, header)).orElse("");

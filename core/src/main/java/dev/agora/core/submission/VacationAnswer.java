@@ -37,9 +37,9 @@ final class VacationAnswer {
                 .append("Date: " + MailDates.FIELD.format(now.atOffset(ZoneOffset.UTC)) + "\r\n")
                 .append("Message-ID: <" + id + ">\r\n")
                 .append("Auto-Submitted: auto-replied (vacation)\r\n");
-        if (answered.matches("<[\\x21-\\x7E]+>")) {
+        if (answered.matches("<[!-~]{1,900}>")) {
             String references = header.value("References")
-                    .filter(known -> known.length() < MOST_REFERENCES)
+                    .filter(known -> known.length() < MOST_REFERENCES && DecodedText.isAscii(known))
                     .orElse("");
             message.append("In-Reply-To: " + answered + "\r\n")
                     .append(MimeUtil.fold("References: " + (references + " " + answered).strip(), 0) + "\r\n");

@@ -29,7 +29,7 @@ final class VacationRules {
         String from = LinearText.lower(sender);
         return from.contains("@")
                 && !own.contains(from)
-                && !ROBOT.matcher(from).matches()
+                && Stream.of(from, AccountView.plain(from)).noneMatch(ROBOT.asMatchPredicate())
                 && value(header, "Auto-Submitted")
                         .map(said -> said.startsWith("no"))
                         .orElse(true)
@@ -40,6 +40,12 @@ final class VacationRules {
                         .filter(NO_ANSWER.asPredicate())
                         .isEmpty()
                 && OF_LISTS.stream().allMatch(name -> header.value(name).isEmpty());
+    }
+
+    /** The name under which an answer to a sender is remembered. Behind a forwarder's {@code SRS0+} comes the sender, not a sub-address. */
+    static String person(String sender) {
+        String address = LinearText.lower(sender);
+        return address.startsWith("srs0+") || address.startsWith("srs1+") ? address : AccountView.plain(address);
     }
 
     private static Optional<String> value(HeaderBlock header, String name) {

@@ -138,6 +138,18 @@ class AnsweringDeliveryTest {
     }
 
     @Test
+    void tellsEachSenderBehindAForwarderButNoRobotWithASubAddress() {
+        away(always("away"));
+
+        for (String sender : List.of("noreply+12@l.test", "SRS0+a=b=a.test=bob@f.test", "SRS0+c=d=b.test=eve@f.test")) {
+            deliver(sender, "To: anna@example.org\n\nhello");
+        }
+
+        awaitAnswers(2);
+        assertThat(sent).flatMap(Letter::recipients).doesNotContain("noreply+12@l.test");
+    }
+
+    @Test
     void tellsASenderOnceWhoseMailsComeTogether() {
         away(always("away"));
 
