@@ -14,9 +14,10 @@ function path(values, top) {
         isDrawing = false;
         return '';
       }
-      const verb = isDrawing ? 'L' : 'M';
+      const point = `${(index * step).toFixed(2)} ${(HEIGHT - 1 - (value / top) * (HEIGHT - 2)).toFixed(2)}`;
+      const part = isDrawing ? `L${point}` : `M${point}h0.01`; // A value between two gaps shows as a dot.
       isDrawing = true;
-      return `${verb}${(index * step).toFixed(2)} ${(HEIGHT - 1 - (value / top) * (HEIGHT - 2)).toFixed(2)}`;
+      return part;
     })
     .join('');
 }
