@@ -2,10 +2,8 @@ package dev.agora.core.mail.importing;
 
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.DeliveryFingerprint;
-import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
-import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
@@ -30,7 +28,6 @@ import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.StoredMailbox;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,8 +41,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,9 +53,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class DirectoryImport {
     private static final Logger log = LoggerFactory.getLogger(DirectoryImport.class);
-    private static final Pattern TRACE =
-            Pattern.compile("Return-Path: <(.*)>\r\nDelivered-To: (.*)\r\n(?:Received: .*\r\n)?");
-
     private static final int PORTION = 500;
 
     /** Each message is compared with those that have its bytes, so their number is bounded. Beyond it only the fingerprint tells a repeat. */
@@ -396,7 +388,7 @@ public final class DirectoryImport {
                     List.copyOf(flags),
                     email.content().received(),
                     email.content().header(),
-                    unlessStale(fingerprint(origin, account, email))));
+                    unlessStale(ImportedFingerprint.of(origin.replica.cluster(), origin.store, account, email))));
         }
 
         /** Whether the account has this message as often as the directory has it, in whichever mailboxes. With fewer, nobody knows which copy is missing. */
@@ -445,48 +437,6 @@ public final class DirectoryImport {
 
         @Override
         public void close() {}
-    }
-
-    /** Of a delivery the one that an MTA's retry has too; of a copy of it, and of any other message, one of its own. */
-    private static byte[] fingerprint(Origin origin, StoredAccount account, StoredEmail email) {
-        BlobId blob = email.content().blob();
-        Optional<List<String>> envelope = envelope(email);
-        boolean isDelivery = envelope.isPresent()
-                && isOwner(origin, account, envelope.get().getLast())
-                && origin.store
-                        .read(reads -> reads.messages(account.id())
-                                .firstOf(
-                                        blob,
-                                        other -> !other.mailboxes().isEmpty()
-                                                && envelope(other).equals(envelope)))
-                        .filter(first -> first.id().equals(email.id()))
-                        .isPresent();
-        return isDelivery
-                ? DeliveryFingerprint.of(
-                        envelope.get().getFirst(), envelope.get().getLast(), blob)
-                : DeliveryFingerprint.of(
-                        List.of(
-                                "import",
-                                origin.replica.cluster().toString(),
-                                account.address(),
-                                email.id().toString()),
-                        blob);
-    }
-
-    /** Whether mail to an address goes to this account. A former owner may hold the same bytes, and only one of the two can have the delivery's fingerprint. */
-    private static boolean isOwner(Origin origin, StoredAccount account, String recipient) {
-        String address = AccountView.plain(recipient.replace("\"", ""));
-        return origin.store
-                .read(reads -> reads.account(address)
-                        .or(() -> DomainSpelling.other(address).flatMap(reads::account)))
-                .filter(owner -> owner.id().equals(account.id()))
-                .isPresent();
-    }
-
-    /** Sender and recipient of a message that came by LMTP. */
-    private static Optional<List<String>> envelope(StoredEmail email) {
-        Matcher trace = TRACE.matcher(new String(email.content().header(), StandardCharsets.UTF_8));
-        return trace.matches() ? Optional.of(List.of(trace.group(1), trace.group(2))) : Optional.empty();
     }
 
     private Optional<NewMessage> message(Origin origin, BlobId blob) throws IOException {

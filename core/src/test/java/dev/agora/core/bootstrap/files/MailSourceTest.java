@@ -1,5 +1,6 @@
 package dev.agora.core.bootstrap.files;
 
+import static dev.agora.core.bootstrap.files.SourceNotes.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
@@ -30,51 +30,6 @@ class MailSourceTest {
 
     @TempDir
     private Path home = Path.of("");
-
-    /** Notes what a source holds, a line each. */
-    private static final class Notes implements MailSource.Reader {
-        private final List<String> lines = new ArrayList<>();
-        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        private String head = "";
-
-        @Override
-        public void mailbox(String name) {
-            lines.add("mailbox " + name);
-        }
-
-        @Override
-        public void begin(MailSource.Found message) {
-            head = message.mailboxes() + " " + message.flags() + " "
-                    + message.received().map(Instant::toString).orElse("no date") + " ";
-            bytes.reset();
-        }
-
-        @Override
-        public void write(byte[] more, int offset, int count) {
-            bytes.write(more, offset, count);
-        }
-
-        @Override
-        public void end() {
-            lines.add(head + bytes.toString(StandardCharsets.ISO_8859_1));
-        }
-
-        @Override
-        public void leftOut(String source, String reason) {
-            lines.add("left out: " + reason);
-        }
-
-        @Override
-        public void reached(long units) {
-            assertThat(units).isNotNegative();
-        }
-    }
-
-    private static List<String> read(MailSource source) throws IOException {
-        Notes notes = new Notes();
-        source.read(notes);
-        return notes.lines;
-    }
 
     private List<String> mbox(String text) throws IOException {
         Path file = Files.writeString(home.resolve("mail"), text, StandardCharsets.ISO_8859_1);
@@ -422,49 +377,6 @@ class MailSourceTest {
                         "left out: no line 'From SENDER DATE' begins a message here");
     }
 
-    private List<String> takeout(String... labels) throws IOException {
-        StringBuilder text = new StringBuilder();
-        for (String some : labels) {
-            text.append(FROM + "X-GM-THRID: 1\nX-Gmail-Labels: ").append(some).append("\nA: b\n\n");
-        }
-        Path file = Files.writeString(home.resolve("takeout"), text);
-        return read(MailSource.mbox(file)).stream()
-                .map(line -> line.replaceFirst("(?s) 2026-.*", ""))
-                .toList();
-    }
-
-    @Test
-    void knowsGmailsLabelsInGermanFrenchAndSpanish() throws IOException {
-        assertThat(takeout("Posteingang,Wichtig,Ungelesen,Kategorie: \"Neuigkeiten\"", "Papierkorb,Geöffnet,Markiert"))
-                .containsExactly("[INBOX] [$Important]", "[Trash] [\\Seen, \\Flagged]");
-        assertThat(takeout("=?UTF-8?Q?Messages_archiv=C3=A9s,Non_lus,Cat=C3=A9gorie=C2=A0:_Forums?=", "Brouillons"))
-                .containsExactly("[Archive] []", "[Drafts] [\\Seen, \\Draft]");
-        assertThat(takeout("Recibidos,No leídos", "Enviados")).containsExactly("[INBOX] []", "[Sent] [\\Seen]");
-    }
-
-    @Test
-    void keepsAUsersLabelThatIsGmailsInAnotherLanguage() throws IOException {
-        assertThat(takeout("Inbox,Wichtig", "Papierkorb,Opened"))
-                .containsExactly("[INBOX, Wichtig] [\\Seen]", "[Papierkorb] [\\Seen]");
-    }
-
-    @Test
-    void tellsEarlyAndOnceOfAnUnknownLanguage() throws IOException {
-        String[] labels = new String[200];
-        Arrays.fill(labels, "Caixa de entrada,Enviado,Importante,Spam");
-
-        assertThat(takeout(labels)).hasSize(201).element(49).asString().contains("left out", "language to English");
-        for (String other : List.of("Posta in arrivo", "Inbox,Ongelezen", "Kategorie Aktualizace")) {
-            assertThat(takeout(other)).last().asString().contains("language to English");
-        }
-    }
-
-    @Test
-    void takesKeywordsFromLabelsOfGmail() throws IOException {
-        assertThat(mbox(FROM + "X-GM-THRID: 1\nX-Gmail-Labels: Draft,Unread,IMAP_$Forwarded\nStatus: own\n"))
-                .containsExactly("[Drafts] [\\Draft, $Forwarded] 2026-01-01T10:00:00Z Status: own\r\n");
-    }
-
     @Test
     void ordersTheNumbersInFileNamesByTheirValues() throws IOException {
         List<String> names = List.of("999999999.U3", "1000000000.U2", "1000000000.U10");
@@ -473,11 +385,6 @@ class MailSourceTest {
         }
 
         assertThat(String.join("\n", maildir())).containsSubsequence(names);
-    }
-
-    @Test
-    void putsDeletedMailAndSpamNowhereElse() throws IOException {
-        assertThat(takeout("Sent,Trash,Unread", "Work,Spam,Unread")).containsExactly("[Trash] []", "[Junk] []");
     }
 
     @Test
