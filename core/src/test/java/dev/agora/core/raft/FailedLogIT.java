@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
@@ -132,6 +133,23 @@ class FailedLogIT {
         assertThat(ratis.failure()).isEmpty();
     }
 
+    @Test
+    void theGroupClosesAlsoWhenAnEntryFailsMeanwhile() {
+        var _ = ratis.submit(new byte[] {1});
+        assertThat(applyBegun).succeedsWithin(LONG);
+        FutureTask<Boolean> closing = new FutureTask<>(() -> {
+            new RatisGroup(ratis).close(directory.identity().replica().orElseThrow());
+            return true;
+        });
+        Thread.ofVirtual().start(closing);
+        await().atMost(LONG).until(() -> division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING);
+
+        // Late enough for Ratis to be waiting for this entry.
+        var _ = applyEnds.completeOnTimeout(null, 1, TimeUnit.SECONDS);
+
+        assertThat(closing).succeedsWithin(LONG);
+    }
+
     /** Else Ratis waits for that thread while it holds the lock for which the thread may be waiting. */
     @Test
     void endsTheCacheEvictionBeforeTheLogIsLockedForClosing() {
@@ -169,7 +187,8 @@ class FailedLogIT {
         failLogAndAwaitClosed();
         assertThatThrownBy(() -> replica.beginEpoch(1, Instant.EPOCH)).hasStackTraceContaining("no space");
         Path members = Files.move(file("current/raft-meta.conf"), file("members"));
-        Path obstacle = Files.createDirectory(file("current/raft-meta.conf"));
+        Path obstacle = file("current/raft-meta.conf");
+        Files.createSymbolicLink(obstacle, obstacle); // It cannot be opened, which is no proof of damage.
 
         assertThat(replica.knowsItsEnd()).isFalse();
 

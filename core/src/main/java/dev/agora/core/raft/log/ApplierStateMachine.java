@@ -320,11 +320,12 @@ public final class ApplierStateMachine extends BaseStateMachine {
         closes();
         RaftServer.Division own = Objects.requireNonNull(division, "a log fails only once it is open");
         awaitApplied(own);
+        ApplyingThread.endOnFailure(own); // A log that only cannot be read still commits.
         own.close();
     }
 
     /**
-     * Waits until nothing is left to install or apply; a failed log commits no more. When either fails, Ratis closes the replica itself. If it were closing already, it would
+     * Waits until nothing is left to install or apply; a log that cannot be written commits no more. When either fails, Ratis closes the replica itself. If it were closing already, it would
      * wait for that entry for ever.
      */
     private void awaitApplied(RaftServer.Division division) {

@@ -96,6 +96,7 @@ public final class RatisGroup {
     /** Closes the group on this node and leaves its files. Blocks; repeats change nothing. */
     public void close(ClusterEpoch replica) throws IOException {
         if (isOpen(replica)) {
+            Optional.ofNullable(log.division()).ifPresent(ApplyingThread::endOnFailure);
             manage(
                     GroupManagementRequest.newRemove(
                             log.client(), log.server().getId(), log.nextCall(), replica.groupId(), false, false),
