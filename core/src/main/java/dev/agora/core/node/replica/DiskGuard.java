@@ -11,6 +11,7 @@ import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.readiness.Hindrance.Kind;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Poll;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.SoleThread;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.rocks.RocksStore;
@@ -41,6 +42,7 @@ public final class DiskGuard implements AutoCloseable {
     private final Ticker ticker;
     private final Lane lane = new Lane("disk");
     private final SoleThread worker = new SoleThread("disk-hand-over");
+    private final Repeats stuckBallast = new Repeats(Duration.ofMinutes(1));
     private boolean isShort;
     private boolean isUnreadable;
     private long handedOverAt;
@@ -133,7 +135,9 @@ public final class DiskGuard implements AutoCloseable {
                 log.warn("the ballast is given up: the disk has {} free", DiskSpace.words(space.freeBytes()));
             }
         } catch (IOException failed) {
-            log.error("the ballast cannot be given up, delete it by hand: {}", failed.toString());
+            if (stuckBallast.next() > 0) {
+                log.error("the ballast cannot be given up, delete it by hand: {}", failed.toString());
+            }
         }
     }
 
