@@ -1,7 +1,9 @@
 package dev.agora.distribution.faults;
 
 import dev.agora.distribution.NodeProcess;
+import dev.agora.distribution.Patience;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -13,6 +15,9 @@ final class LeadersLogDamaged implements Fault {
     private static final int CHARACTERS = 60_000;
 
     private static final int AT_ONCE = 40;
+
+    /** The leader keeps in memory the first two that the follower lacks, and the latest ones. */
+    private static final int SEGMENTS = 7;
 
     @Override
     public String name() {
@@ -34,20 +39,25 @@ final class LeadersLogDamaged implements Fault {
         NodeProcess leader = scene.leader();
         NodeProcess follower = scene.others(leader).getFirst();
         follower.stop();
-        List<Path> before = Disks.find(leader.data(), CLOSED);
-        Path missed = nextSegment(scene, leader, before);
-        for (int more = 0; more < 2; more++) {
-            var _ = nextSegment(scene, leader, Disks.find(leader.data(), CLOSED));
+        List<Path> segments = new ArrayList<>();
+        while (segments.size() < SEGMENTS) {
+            segments.add(nextSegment(scene, leader));
         }
+        Path missed = segments.get(SEGMENTS / 2);
         String name = leader.data().relativize(missed).toString();
         scene.tell(Disks.flipBit(leader.data(), Pattern.compile(Pattern.quote(name)), scene.random()));
+        List<Long> printed = LogWords.sizes(List.of(leader));
         scene.mark();
         follower.start();
+        Patience.await(
+                "the leader reads the damage",
+                () -> !LogWords.find(List.of(leader), printed, words()).isEmpty());
         scene.awaitCaughtUp(follower);
     }
 
-    /** Delivers mail until the log has a closed segment beside these. */
-    private static Path nextSegment(Scene scene, NodeProcess leader, List<Path> known) throws Exception {
+    /** Delivers mail until the log closes another segment. */
+    private static Path nextSegment(Scene scene, NodeProcess leader) throws Exception {
+        List<Path> known = Disks.find(leader.data(), CLOSED);
         while (true) {
             scene.deliverAtOnce(AT_ONCE, CHARACTERS);
             for (Path segment : Disks.find(leader.data(), CLOSED)) {
