@@ -98,6 +98,10 @@ final class PluginJars {
                 broken.add(origin + ": " + failure.getMessage()
                         + (cause == null ? "" : ": " + cause)
                         + "; put a complete jar in its place");
+            } catch (SecurityException refused) {
+                broken.add(origin + " is refused by Java (" + refused.getMessage()
+                        + "); if it was merged from signed jars, leave out their META-INF/*.SF, *.RSA, *.DSA and *.EC");
+                return; // The same would come again.
             }
         }
     }

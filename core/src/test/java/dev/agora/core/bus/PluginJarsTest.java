@@ -127,6 +127,17 @@ class PluginJarsTest {
     }
 
     @Test
+    void goesOnWithoutAJarThatJavaRefuses() throws IOException {
+        TestJars.forbidden(folder.resolve("merged.jar"));
+        TestJars.plugin(folder.resolve("well.jar"), "\"Well\"", "", library("1"), _ -> true);
+
+        CoordinatorLoader loader = CoordinatorLoader.find(folder);
+
+        assertThat(loader.find("Well")).isPresent();
+        assertThat(loader.broken()).singleElement().asString().contains("merged.jar is refused", "META-INF/*.SF");
+    }
+
+    @Test
     void goesOnWithoutJarsThatCannotBeUsedAndSaysWhy() throws IOException {
         Files.writeString(folder.resolve("half.jar"), "half a downl");
         TestJars.strange(folder.resolve("library.jar"));

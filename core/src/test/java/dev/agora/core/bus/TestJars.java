@@ -107,6 +107,15 @@ final class TestJars {
         return jar;
     }
 
+    /** A jar whose provider Java refuses to load, with the same exception as for a signature that does not fit. */
+    static void forbidden(Path jar) throws IOException {
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry("META-INF/services/" + CoordinatorProvider.class.getName()));
+            out.write("java.example.Provider\n".getBytes(StandardCharsets.UTF_8));
+            out.putNextEntry(new ZipEntry("java/example/Provider.class"));
+        }
+    }
+
     /** A jar with one entry that says something. */
     static void strange(Path jar) throws IOException {
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
