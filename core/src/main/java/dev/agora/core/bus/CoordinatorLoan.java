@@ -34,7 +34,7 @@ public record CoordinatorLoan(
         EventReporter reporter,
         CoordinatorThreads threads) {
     /**
-     * The live peers of a node. A member whose bus does not run yet is not missed: it connects when it opens its coordinator. Only a node that starts itself is told of
+     * The live peers of a node. A member whose bus does not run yet, or that still copies the data, is not missed: it connects when it opens its coordinator. Only a node that starts itself is told of
      * such members, so that nodes which start together dial each other.
      */
     public static Supplier<List<PeerAddress>> peersOf(Membership membership) {
@@ -49,7 +49,8 @@ public record CoordinatorLoan(
     }
 
     private static boolean isStarting(Member member) {
-        return member.metadata().coordinator().code() == CoordinatorState.Code.STARTING;
+        return member.metadata().coordinator().code() == CoordinatorState.Code.STARTING
+                || member.metadata().sitsOutSwitches();
     }
 
     private static PeerAddress address(Member member) {

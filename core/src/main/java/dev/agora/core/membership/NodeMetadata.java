@@ -108,6 +108,11 @@ public record NodeMetadata(
         return with(address, cluster, appliedIndex, busPosition, coordinator, coordinatorReport);
     }
 
+    /** Whether it still copies the data, and so takes no part in a switch of the coordinator. It follows when it has joined. */
+    public boolean sitsOutSwitches() {
+        return isBehind && coordinatorReport.equals(CoordinatorReport.NONE);
+    }
+
     /** The same with another state of the disk. */
     public NodeMetadata withShortOfSpace(boolean now) {
         return with(now, isBehind, isWithoutAccounts, keys);

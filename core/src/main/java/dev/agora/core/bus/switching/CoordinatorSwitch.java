@@ -151,8 +151,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     public Map<NodeId, CoordinatorReport> reports() {
         Map<NodeId, CoordinatorReport> reports = new TreeMap<>();
         membership.view().live().stream()
-                .filter(member -> !member.metadata().isBehind()
-                        || !member.metadata().coordinatorReport().equals(CoordinatorReport.NONE))
+                .filter(member -> !member.metadata().sitsOutSwitches())
                 .forEach(member -> reports.put(member.id(), member.metadata().coordinatorReport()));
         return reports;
     }

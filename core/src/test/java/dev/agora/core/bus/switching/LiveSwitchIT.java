@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.agora.core.bus.switching.CoordinatorChange.Result;
 import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.membership.CoordinatorReport.Stage;
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.SampleMembers;
 import dev.agora.core.model.BootId;
@@ -21,6 +22,7 @@ import dev.agora.core.store.apply.CoordinatorSteps;
 import dev.agora.core.store.command.CoordinatorStep;
 import dev.agora.core.store.row.StoredCoordinator;
 import dev.agora.core.store.row.StoredCoordinator.Phase;
+import dev.agora.spi.PeerAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -298,9 +300,14 @@ class LiveSwitchIT {
                 new BootId(4, 4),
                 MemberState.ALIVE,
                 SampleMembers.metadata(copying, ReplicaKind.VOTER, Optional.empty())
+                        .withCoordinator(CoordinatorState.up("First"))
                         .withBehind(true)));
 
         assertThat(set(1, "Second", Map.of())).isEqualTo(new Result.Switched(2));
+        assertThat(node(1).maker.loan().peers().get())
+                .as("the peers that a coordinator without a broker waits for")
+                .extracting(PeerAddress::nodeId)
+                .containsExactlyInAnyOrder(2, 3);
     }
 
     @Test
