@@ -60,6 +60,10 @@ record PeerDiagnosis(State state, String reason) {
 
     /** What keeps its frames from coming by the coordinators; empty when nothing does. */
     private static Optional<String> coordinators(PeerView view, Surroundings around) {
+        Optional<String> overridden = differing(around, false);
+        if (overridden.isPresent()) { // First: a coordinator without a broker is degraded by it.
+            return overridden;
+        }
         if (around.here().state().isNotUp()) {
             return Optional.of("the coordinator of this node is not up: "
                     + around.here().state().words());
@@ -68,13 +72,13 @@ record PeerDiagnosis(State state, String reason) {
             return Optional.of("the coordinator of that node is not up: "
                     + around.there().state().words());
         }
-        boolean isLossy = isLossy(view, around);
-        Optional<String> differing = differing(around, isLossy);
-        if (differing.isPresent() || !isLossy) {
-            return differing;
+        if (!isLossy(view, around)) {
+            return Optional.empty();
         }
         return Optional.of(
-                "both coordinators say they are up, yet frames had to be fetched: they were late, lost, or too large for the coordinator");
+                differing(around, true)
+                        .orElse(
+                                "both coordinators say they are up, yet frames had to be fetched: they were late, lost, or too large for the coordinator"));
     }
 
     /** Whether frames of the peer had to be fetched lately. The receiver cannot tell whether they are lost or still to come. */

@@ -35,11 +35,11 @@ enum PeerFault {
         if (view.boot() == null || !view.helloTrouble().isEmpty()) {
             return Optional.of(NO_CALLS);
         }
-        if (around.here().state().isNotUp() || around.there().state().isNotUp()) {
-            return Optional.empty();
-        }
         if (PeerDiagnosis.differing(around, false).isPresent()) {
             return Optional.of(OVERRIDE).filter(_ -> around.here().isOverride());
+        }
+        if (around.here().state().isNotUp() || around.there().state().isNotUp()) {
+            return Optional.empty();
         }
         return Optional.of(LOSS).filter(_ -> view.gapSinceNanos().isPresent() || PeerDiagnosis.isLossy(view, around));
     }

@@ -84,6 +84,14 @@ class LastingFaultsTest {
         assertThat(during(60)).singleElement().asString().contains("coordinator.override");
     }
 
+    @Test
+    void tellsOfAnOverrideThatDegradesTheOthers() {
+        here = OVERRIDDEN;
+        there = new End(new CoordinatorState("Default", CoordinatorState.Code.DEGRADED, "no connection"), false);
+
+        assertThat(during(60)).singleElement().asString().contains("coordinator.override");
+    }
+
     /** All that is said during so many heartbeats. */
     private List<String> during(int heartbeats) {
         return LongStream.range(0, heartbeats)

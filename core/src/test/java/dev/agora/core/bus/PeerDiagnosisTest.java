@@ -41,6 +41,7 @@ class PeerDiagnosisTest {
             other type, override here | HEARD_BY_CALLS | node 2 hears node 1 by node RPC: this node uses coordinator Kafka and that node Nats, so no frame passes between them before it is fetched by node RPC: coordinator.override is set on this node; remove it there and restart, or choose one for all with 'agora coordinator set'; 'agora coordinator get' shows the cluster's; up to frame 7
             other type, override on both | HEARD_BY_CALLS | node 2 hears node 1 by node RPC: this node uses coordinator Kafka and that node Nats, so no frame passes between them before it is fetched by node RPC: coordinator.override is set on both; remove it there and restart, or choose one for all with 'agora coordinator set'; 'agora coordinator get' shows the cluster's; up to frame 7
             other type, swallowed lately | HEARD_BY_CALLS | node 2 hears node 1 by node RPC: this node uses coordinator Kafka and that node Nats, so no frame passes between them before it is fetched by node RPC: 'agora coordinator get' on both shows which one the cluster has chosen and what keeps a node from it; up to frame 7
+            degraded there by an override here | HEARD_BY_CALLS | node 2 hears node 1 by node RPC: this node uses coordinator Kafka and that node Default, so no frame passes between them before it is fetched by node RPC: coordinator.override is set on this node
             other type for a moment | HEARD             | node 2 hears node 1; up to frame 7
             same type, override there | HEARD           | node 2 hears node 1; up to frame 7
             nothing said there    | HEARD               | node 2 hears node 1; up to frame 7
@@ -80,6 +81,8 @@ class PeerDiagnosisTest {
     private static CoordinatorState there(String fault) {
         return switch (fault) {
             case "broker down there" -> new CoordinatorState("Kafka", Code.DEGRADED, "slow");
+            case "degraded there by an override here" ->
+                new CoordinatorState("Default", Code.DEGRADED, "no connection");
             case "nothing said there" -> CoordinatorState.UNKNOWN;
             case "starting there" -> CoordinatorState.STARTING;
             default -> fault.startsWith("other type") ? CoordinatorState.up("Nats") : CoordinatorState.up("Kafka");
