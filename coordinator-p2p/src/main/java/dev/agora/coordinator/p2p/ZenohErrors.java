@@ -21,6 +21,9 @@ final class ZenohErrors {
         String lower = said.toLowerCase(Locale.ROOT);
         String where = local.host() + " port " + local.port();
         String head = "cannot listen at " + where;
+        if (lower.startsWith("configuration")) {
+            return config("CONFIG_REFUSED", "Zenoh refuses its " + said + "; mend the property 'config'");
+        }
         if (lower.contains("address already in use") || lower.contains("addrinuse")) {
             return config(
                     "PORT_IN_USE", head + ": the port is in use; stop what uses it, or set another cluster.bus-port");
@@ -35,9 +38,6 @@ final class ZenohErrors {
         }
         if (lower.contains("certificate") || lower.contains("private key") || lower.contains("tls")) {
             return config("BAD_CERTIFICATE", head + " with TLS: the certificates were refused: " + said);
-        }
-        if (lower.startsWith("configuration")) {
-            return config("CONFIG_REFUSED", "Zenoh refuses its " + said + "; mend the property 'config'");
         }
         return passing("OPEN_FAILED", "Zenoh could not be opened at " + where + ": " + said);
     }

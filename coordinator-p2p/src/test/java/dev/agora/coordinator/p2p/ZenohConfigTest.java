@@ -97,6 +97,14 @@ class ZenohConfigTest {
     }
 
     @Test
+    void blamesNoCertificateForAnEndpointOfTheWrongForm() {
+        ZenohFailure said = new ZenohFailure("configuration: invalid type: string \"tls/10.0.0.1:7447\"");
+
+        assertThat(ZenohErrors.opening(said, new PeerAddress(1, "127.0.0.1", 8911)))
+                .hasMessageContaining("mend the property 'config'");
+    }
+
+    @Test
     void refusesTooDeepANestingInPlainWords() {
         assertThatThrownBy(() -> settings("{ connect: { retry: " + "[".repeat(1_300)))
                 .isInstanceOf(CoordinatorException.class)
