@@ -86,7 +86,8 @@ final class NatsDialler implements Dialler {
         }
         failures++;
         CoordinatorException none = Failures.ofAll(refusals);
-        throw failures < settings.maxReconnects()
+        boolean failsTheStart = !wasUp && failures == 1 && none.kind() == Kind.CONFIG;
+        throw failures < settings.maxReconnects() || failsTheStart
                 ? none
                 : new CoordinatorException(
                         Kind.PERMANENT,

@@ -44,6 +44,14 @@ class LoginTest {
     }
 
     @Test
+    void refusesAMissingLoginAlsoWhenOnlyOneAttemptIsAllowed() throws Exception {
+        try (NatsServer server = NatsServer.running(PASSWORD)) {
+            assertThat(nodes.refused(Map.of("addresses", server.address(), "maxReconnects", "1")))
+                    .hasMessageContaining("no login");
+        }
+    }
+
+    @Test
     void saysHowToLogInWhenTheServerWantsALogin() throws Exception {
         try (NatsServer server = NatsServer.running(PASSWORD)) {
             assertThat(nodes.refused(Map.of("addresses", server.address())))
