@@ -19,8 +19,8 @@ final class GmailLanguage {
             "Inbox", "Archived", "Unread", "Opened", "Sent", "Drafts", "Trash", "Starred", "Important", "Category ");
     /** Portuguese shares "Enviado" and "Importante" with Spanish, and "Important" is French too: they show no language. */
     private static final Pattern SHARED = Pattern.compile("Enviados?|Importante?s?");
-    /** These choose among the known languages, but do not prove that it is one of them: Dutch has "Inbox", and Czech "Kategorie". */
-    private static final Pattern NO_PROOF = Pattern.compile("Inbox|Kategorie.*");
+    /** This chooses German among the known languages, but does not prove that it is one of them: Czech has it too. */
+    private static final Pattern NO_PROOF = Pattern.compile("Kategorie.*");
     /** Google publishes no list. The names are those that other importers and their samples have; English is first, and wins a tie. */
     private static final List<List<Pattern>> LANGUAGES = List.of(
             names("Inbox;Archived;Unread;Opened;Sent;Drafts?;Trash;Starred;Important;Category .*"),

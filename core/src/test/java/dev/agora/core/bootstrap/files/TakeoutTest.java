@@ -53,7 +53,7 @@ class TakeoutTest {
         Arrays.fill(labels, "Caixa de entrada,Enviado,Importante,Spam");
 
         assertThat(takeout(labels)).hasSize(201).element(49).asString().contains("left out", "language to English");
-        for (String other : List.of("Posta in arrivo", "Inbox,Ongelezen", "Kategorie Aktualizace")) {
+        for (String other : List.of("Posta in arrivo", "Kategorie Aktualizace")) {
             assertThat(takeout(other)).last().asString().contains("language to English");
         }
     }
