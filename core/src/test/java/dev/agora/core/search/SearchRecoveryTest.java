@@ -77,12 +77,15 @@ final class SearchRecoveryTest {
 
     /** The index is saved, and the store loses its last entry until the log brings it again. That entry has moved the first message behind all others. */
     @Test
-    void readsAMessageWhoseChangeAPowerCutTookBack() {
+    void readsAMessageWhoseChangeAPowerCutTookBack() throws IOException {
+        AccountId account;
+        try (SingleNodeMail node = new SingleNodeMail(data.resolve("before"))) {
+            account = accountWith(node, "harbour");
+            node.fill(account, Portion.SIZE, number -> "Subject: " + number);
+        }
+        WordIndexTest.copy(data.resolve("before"), Files.createDirectory(data.resolve("after")));
         try (SingleNodeMail before = new SingleNodeMail(data.resolve("before"));
                 SingleNodeMail after = new SingleNodeMail(data.resolve("after"))) {
-            AccountId account = accountWith(before, "harbour");
-            var _ = accountWith(after, "harbour");
-            List.of(before, after).forEach(node -> node.fill(account, Portion.SIZE, number -> "Subject: " + number));
             Command seen = new Command.ChangeMessages(
                     account,
                     before.inbox(account).id(),
