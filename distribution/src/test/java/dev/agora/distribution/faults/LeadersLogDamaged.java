@@ -34,6 +34,12 @@ final class LeadersLogDamaged implements Fault {
         return true;
     }
 
+    /** After a snapshot the follower would get that instead of the damaged entries. */
+    @Override
+    public void prepare(List<NodeProcess> nodes) {
+        nodes.forEach(node -> node.environment("AGORA_RAFT_SNAPSHOT_ENTRIES", "100000"));
+    }
+
     @Override
     public void strike(Scene scene) throws Exception {
         NodeProcess leader = scene.leader();
