@@ -34,7 +34,7 @@
         <execution><id>first</id><phase>verify</phase><goals><goal>cmp</goal></goals>
           <configuration><oldVersion><file><path>${project.basedir}/baseline/agora-spi-1.0.jar</path></file></oldVersion></configuration></execution>
         <execution><id>latest</id><phase>verify</phase><goals><goal>cmp</goal></goals>
-          <configuration><oldVersion><file><path>${project.basedir}/baseline/agora-spi-1.3.jar</path></file></oldVersion></configuration></execution>
+          <configuration><oldVersion><file><path>${project.basedir}/baseline/agora-spi-1.4.jar</path></file></oldVersion></configuration></execution>
       </executions></plugin>
     <!-- What authors of coordinators read: sources and Javadoc of the SPI and of the kit. -->
     <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.4.0</version>

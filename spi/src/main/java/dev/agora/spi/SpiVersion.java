@@ -10,7 +10,7 @@ package dev.agora.spi;
  */
 public record SpiVersion(int major, int minor) {
     /** The version of these interfaces. */
-    public static final SpiVersion CURRENT = new SpiVersion(1, 3);
+    public static final SpiVersion CURRENT = new SpiVersion(1, 4);
 
     /** Checks the range. */
     public SpiVersion {

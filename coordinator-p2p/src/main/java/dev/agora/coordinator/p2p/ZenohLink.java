@@ -120,6 +120,13 @@ final class ZenohLink implements Link {
         nextTick = System.nanoTime();
     }
 
+    /** The session connects to its peers after it has opened. */
+    @Override
+    public String firstTrouble() {
+        trouble = look(System.nanoTime());
+        return trouble;
+    }
+
     /** Does what is next, and looks at the members when it is time. */
     @Override
     public String tend() throws InterruptedException {

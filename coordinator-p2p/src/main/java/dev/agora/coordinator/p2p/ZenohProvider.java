@@ -25,7 +25,7 @@ public final class ZenohProvider implements CoordinatorProvider {
 
     @Override
     public SpiVersion spiVersion() {
-        return new SpiVersion(1, 3);
+        return new SpiVersion(1, 4);
     }
 
     @Override

@@ -191,7 +191,6 @@ class ZenohClusterTest {
         TestContext two = context(2);
         one.addPeer(two.localAddress());
         Coordinator first = start(one);
-        awaitHealth(first, Degraded.class);
         assertThat(first.health())
                 .isInstanceOfSatisfying(
                         Degraded.class,

@@ -27,6 +27,16 @@ public interface Link {
     String tend() throws Exception;
 
     /**
+     * What {@link #tend} would return, as far as it is known when the link has just been dialled. For a link that does not reach all nodes by then: a live
+     * switch goes on as soon as the health is {@code Up}. Called once, by the thread that keeps the link; must not block.
+     *
+     * @since 1.4
+     */
+    default String firstTrouble() {
+        return "";
+    }
+
+    /**
      * The {@linkplain dev.agora.spi.Coordinator#remark() remark} while this link is open. Called by any thread; must not block.
      *
      * @since 1.3

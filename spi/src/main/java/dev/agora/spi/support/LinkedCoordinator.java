@@ -256,18 +256,19 @@ public final class LinkedCoordinator implements Coordinator {
         if (open != null) {
             show(open.tend());
         } else if (failures == 0 || !closed.await(backoff.pause(failures - 1).toMillis(), TimeUnit.MILLISECONDS)) {
-            link = dialler.dial(inboxes, window);
+            Link dialled = dialler.dial(inboxes, window);
+            link = dialled;
             openedNanos = System.nanoTime();
             if (!isClosed()) {
                 window.open();
-                opened();
+                opened(dialled.firstTrouble());
             }
         }
     }
 
-    private void opened() {
+    private void opened(String trouble) {
         openedLinks.incrementAndGet();
-        health.up();
+        show(trouble);
         if (lost != null) {
             reporter.possibleGap("connected to " + backend
                     + " again: what was published meanwhile may not have arrived here; before, " + lost);

@@ -36,6 +36,7 @@ class LinkedCoordinatorTest {
     private final Queue<Throwable> onDial = new ConcurrentLinkedQueue<>();
     private final BlockingQueue<Object> onTend = new LinkedBlockingQueue<>();
     private volatile Runnable onSend = () -> {};
+    private volatile String firstTrouble = "";
     private final List<Loop> links = new ArrayList<>();
     private final LinkedCoordinator coordinator = new LinkedCoordinator(
             context,
@@ -72,6 +73,11 @@ class LinkedCoordinatorTest {
 
         Loop(Inboxes arriving) {
             this.arriving = arriving;
+        }
+
+        @Override
+        public String firstTrouble() {
+            return firstTrouble;
         }
 
         @Override
@@ -217,6 +223,17 @@ class LinkedCoordinatorTest {
         coordinator.start();
         onTend.add("raise the limit");
         awaitHealth(Degraded.class);
+        onTend.add("");
+        awaitHealth(Up.class);
+    }
+
+    @Test
+    void isNotUpBeforeALinkThatOpenedInTroubleIsRidOfIt() {
+        firstTrouble = "no peer yet";
+
+        coordinator.start();
+
+        assertThat(coordinator.health()).isInstanceOf(Degraded.class);
         onTend.add("");
         awaitHealth(Up.class);
     }

@@ -54,9 +54,6 @@ final class SwitchPlan {
     /** How long a roll-back waits for nodes that have no result yet, so that it names all that fail. */
     static final Duration FIRST_TRY = Duration.ofSeconds(10);
 
-    /** How long the health of a target that has just opened is not believed: a link is up until it has first looked for its peers. */
-    static final Duration FIRST_LOOK = Duration.ofMillis(100);
-
     /** Pause before a target that did not open is tried again. */
     static final Duration OPEN_AGAIN = Duration.ofSeconds(3);
 
@@ -79,7 +76,7 @@ final class SwitchPlan {
     private long beside;
     private BesideState besideState = BesideState.OPENING;
     private Trouble besideTrouble = NO_TROUBLE;
-    private long besideEndedNanos;
+    private long openAgainNanos;
     /** Whether the one before the one in use is open still. */
     private boolean hasOld;
 
@@ -143,7 +140,7 @@ final class SwitchPlan {
         if (epoch == beside) {
             besideState = state;
             besideTrouble = trouble;
-            besideEndedNanos = nowNanos;
+            openAgainNanos = nowNanos + OPEN_AGAIN.toNanos();
         }
     }
 
@@ -215,16 +212,13 @@ final class SwitchPlan {
         }
         dropOther(prepare.epoch(), "another change came", effects);
         boolean failedForNow = besideState == BesideState.FAILED && !besideTrouble.forGood();
-        long sinceEnded = nowNanos - besideEndedNanos;
-        if (beside == 0 || (failedForNow && sinceEnded >= OPEN_AGAIN.toNanos())) {
+        if (beside == 0 || (failedForNow && nowNanos - openAgainNanos >= 0)) {
             beside = prepare.epoch();
             besideState = BesideState.OPENING;
             report(besideReport(Optional.empty()), effects); // Effects run in order, and opening may take long.
             effects.add(new OpenBeside(prepare.epoch(), prepare.target()));
         }
-        if (besideState != BesideState.OPEN || sinceEnded >= FIRST_LOOK.toNanos()) {
-            report(besideReport(seen.besideTrouble()), effects);
-        }
+        report(besideReport(seen.besideTrouble()), effects);
         if (seen.leads()) {
             lead(prepare.epoch(), seen, nowNanos, effects);
         }

@@ -71,18 +71,6 @@ class SwitchPlanTest {
     }
 
     @Test
-    void isNotReadyBeforeTheTargetCouldLookForItsPeers() {
-        see(FIRST, 0);
-        see(prepared(FIRST), 0);
-        plan.step(new SwitchEvent.BesideOpened(2), 0);
-        SwitchEvent up = new SwitchEvent.Observed(Optional.of(prepared(FIRST)), false, Map.of(), Optional.empty());
-
-        assertThat(plan.step(up, 1)).isEmpty();
-        assertThat(plan.step(up, SwitchPlan.FIRST_LOOK.toNanos()))
-                .containsExactly(new SwitchEffect.Report(new CoordinatorReport(2, CoordinatorReport.Stage.READY, "")));
-    }
-
-    @Test
     void closesWhatIsBesideBeforeItUsesAValueWhoseSwitchItMissed() {
         see(FIRST, 0);
         StoredCoordinator preparing = prepared(FIRST);
