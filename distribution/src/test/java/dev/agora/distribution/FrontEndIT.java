@@ -2,8 +2,10 @@ package dev.agora.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -58,6 +60,32 @@ class FrontEndIT {
             } finally {
                 front.kill();
             }
+        }
+    }
+
+    /** Its passwords and tokens may have been revoked since. */
+    @Test
+    void knowsNoAccountOfItsFormerReplica(@TempDir Path folder) throws Exception {
+        List<Site> sites = Site.loopback(2);
+        NodeProcess node = new NodeProcess(1, sites.getFirst(), folder, "", List.of());
+        try (ProcessCluster alone = new ProcessCluster(List.of(node))) {
+            alone.start();
+            ProcessCluster.awaitOpen(node);
+            alone.addAccount(ProcessCluster.ADDRESS);
+            node.stop();
+
+            node.move(
+                    node.site(),
+                    List.of(
+                            "--cluster.replica=none",
+                            "--seed-nodes=" + sites.getLast().seed()));
+            node.start();
+            await().atMost(Duration.ofMinutes(2)).until(() -> node.status().isPresent());
+
+            JsonNode known = node.ask(
+                    "x:Account/get", JsonNodeFactory.instance.objectNode().put("local", true));
+
+            assertThat(known.path("list")).as(known.toString()).isEmpty();
         }
     }
 

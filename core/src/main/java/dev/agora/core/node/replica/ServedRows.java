@@ -74,7 +74,6 @@ public record ServedRows(
         RemoteStore remote = closing.add(
                 "remote store",
                 new RemoteStore(
-                        own,
                         replicas(raft),
                         raft.rpc(),
                         timeout,

@@ -45,7 +45,6 @@ public final class RemoteStore implements Store, AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final int MOST_ENDED = 64;
 
-    private final Store own;
     private final Replicas replicas;
     private final NodeRpc rpc;
     private final Duration timeout;
@@ -84,14 +83,12 @@ public final class RemoteStore implements Store, AutoCloseable {
     }
 
     /**
-     * Reads by {@code rpc}.
+     * Reads by {@code rpc}. Until a replica is first found, it has no rows.
      *
-     * @param own the empty store of this node, which is read until a replica is found
      * @param timeout how long a replica may be silent; a read ends after ten times that
      * @param firstName a random number, so that reads have other names after a restart
      */
-    public RemoteStore(Store own, Replicas replicas, NodeRpc rpc, Duration timeout, Ticker ticker, long firstName) {
-        this.own = own;
+    public RemoteStore(Replicas replicas, NodeRpc rpc, Duration timeout, Ticker ticker, long firstName) {
         this.replicas = replicas;
         this.rpc = rpc;
         this.timeout = timeout;
@@ -111,7 +108,7 @@ public final class RemoteStore implements Store, AutoCloseable {
     @Override
     public <T> T read(Function<MailReads, T> read) {
         return least.get().equals(Place.NONE) && replicas.node().isEmpty()
-                ? own.read(read)
+                ? read.apply(new MailReads(new NoRows()))
                 : onReplica(node -> {
                     Snapshot snapshot = new Snapshot(node, names.incrementAndGet());
                     try {

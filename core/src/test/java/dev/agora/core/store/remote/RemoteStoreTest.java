@@ -20,7 +20,6 @@ import dev.agora.core.search.Words;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.LogFormats;
-import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.write.OperationWriter;
@@ -59,14 +58,12 @@ class RemoteStoreTest {
     private SingleNodeMail first;
     private SingleNodeMail second;
     private List<ReadServer> servers;
-    private RocksStore own;
     private RemoteStore remote;
 
     @BeforeEach
     void start(@TempDir Path folder) {
         first = new SingleNodeMail(folder.resolve("1"));
         second = new SingleNodeMail(folder.resolve("2"));
-        own = RocksStore.open(folder.resolve("own"), (account, types, position) -> {});
         connect(TIMEOUT);
     }
 
@@ -74,7 +71,7 @@ class RemoteStoreTest {
         servers = List.of(
                 new ReadServer(first.store, first.store::history, wire.of(new NodeId(1)), timeout),
                 new ReadServer(second.store, second.store::history, wire.of(new NodeId(2)), timeout));
-        remote = new RemoteStore(own, choice, wire.of(SELF), timeout, Ticker.system(), 7);
+        remote = new RemoteStore(choice, wire.of(SELF), timeout, Ticker.system(), 7);
     }
 
     /** For tests in which nothing may expire, however long the machine pauses. */
@@ -94,7 +91,6 @@ class RemoteStoreTest {
         servers.forEach(ReadServer::close);
         first.close();
         second.close();
-        own.close();
     }
 
     @Test
