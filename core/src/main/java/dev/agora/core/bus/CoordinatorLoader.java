@@ -91,6 +91,11 @@ public final class CoordinatorLoader {
         return broken;
     }
 
+    /** Logs them, for a node that starts: the cluster may be switched to one of them later. */
+    public void warnOfBroken() {
+        broken.forEach(why -> log.warn("a plug-in is left out: {}", why));
+    }
+
     /** The jar or folder that a provider comes from. */
     public static String jarOf(CoordinatorProvider provider) {
         return provider instanceof Plugin found ? found.jar() : new PluginCalls(provider.getClass()).jar();

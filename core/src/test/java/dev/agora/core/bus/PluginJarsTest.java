@@ -167,6 +167,17 @@ class PluginJarsTest {
     }
 
     @Test
+    void logsAJarThatIsLeftOutAlthoughNobodyAsksForItsType() throws IOException {
+        Files.writeString(folder.resolve("half.jar"), "PK");
+
+        try (LogLines log = new LogLines(CoordinatorLoader.class.getName())) {
+            CoordinatorLoader.find(folder).warnOfBroken();
+
+            assertThat(log.with("WARN", "half.jar is no readable jar")).hasSize(1);
+        }
+    }
+
+    @Test
     void namesBothJarsOfOneType() throws IOException {
         TestJars.plugin(folder.resolve("hub-1.0.0.jar"), "\"Hub\"", "", library("1"), _ -> true);
         TestJars.plugin(folder.resolve("hub-1.1.0.jar"), "\"Hub\"", "", library("1"), _ -> true);

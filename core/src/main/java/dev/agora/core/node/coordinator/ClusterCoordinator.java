@@ -51,6 +51,7 @@ public record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follo
             SecretSealer secrets,
             Closing closing) {
         CoordinatorLoader loader = CoordinatorListing.find();
+        loader.warnOfBroken();
         CoordinatorLoan loan = new CoordinatorLoan(
                 around.membership.view().self().id(),
                 around.busAddress,
