@@ -3,7 +3,6 @@ package dev.agora.core.raft;
 import static dev.agora.core.raft.RecoveryIT.awaitVoters;
 import static dev.agora.core.raft.RecoveryIT.awaitWords;
 import static dev.agora.core.raft.RecoveryIT.choose;
-import static dev.agora.core.raft.RecoveryIT.copy;
 import static dev.agora.core.raft.RecoveryIT.directory;
 import static dev.agora.core.raft.RecoveryIT.status;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +11,7 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.LogMark;
+import dev.agora.core.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class OutgrownNodeIT {
             Path group = alone.path()
                     .relativize(alone.group(alone.identity().replica().orElseThrow()));
             cluster.stop(1);
-            copy(home.resolve("n1"), home.resolve("snapshot"));
+            Folders.copy(home.resolve("n1"), home.resolve("snapshot"));
             Files.writeString(
                     home.resolve("snapshot").resolve(group).resolve("current/raft-meta"),
                     "votedFor=\nterm=" + lastTerm);
@@ -112,7 +112,7 @@ class OutgrownNodeIT {
         cluster.start(1, "n1", List.of());
         cluster.commit("alone");
         cluster.stop(1);
-        copy(home.resolve("n1"), home.resolve("backup"));
+        Folders.copy(home.resolve("n1"), home.resolve("backup"));
         growAndStop(cluster);
     }
 

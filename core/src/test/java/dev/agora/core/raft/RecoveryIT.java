@@ -12,9 +12,10 @@ import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.runtime.Folders;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +48,7 @@ class RecoveryIT {
             int stale = 6 - kept - restored;
             cluster.stop(stale);
             cluster.stop(restored);
-            copy(home.resolve("n" + restored), home.resolve("backup"));
+            Folders.copy(home.resolve("n" + restored), home.resolve("backup"));
             cluster.start(restored, "n" + restored, SEEDS);
             cluster.commit("acknowledged");
             cluster.awaitEntries("before", "acknowledged");
@@ -75,7 +75,7 @@ class RecoveryIT {
             cluster.start(1, "n1", List.of());
             cluster.commit("alone");
             cluster.stop(1);
-            copy(home.resolve("n1"), home.resolve("backup"));
+            Folders.copy(home.resolve("n1"), home.resolve("backup"));
             cluster.start(1, "n1", List.of());
             cluster.start(2, "n2", SEEDS);
             cluster.start(3, "n3", SEEDS);
@@ -235,7 +235,7 @@ class RecoveryIT {
             cluster.awaitEntries("one", "two");
             for (int id = 1; id <= 3; id++) {
                 cluster.stop(id);
-                copy(home.resolve("n" + id), home.resolve("moved-" + id));
+                Folders.copy(home.resolve("n" + id), home.resolve("moved-" + id));
             }
 
             for (int id = 1; id <= 3; id++) {
@@ -261,7 +261,7 @@ class RecoveryIT {
             cluster.stop(wiped);
             cluster.stop(longest);
             for (int id : List.of(longest, sound)) {
-                copy(home.resolve("n" + id), home.resolve("moved-" + id));
+                Folders.copy(home.resolve("n" + id), home.resolve("moved-" + id));
                 cluster.start(id, "moved-" + id, SEEDS);
             }
             node(cluster, longest).applier().isCheckDue = true;
@@ -365,9 +365,9 @@ class RecoveryIT {
             DataDirectory data = directory(cluster, follower);
             Path snapshot = home.resolve("snapshot");
             cluster.isGossipLate = true;
-            await().atMost(LONG).ignoreException(UncheckedIOException.class).untilAsserted(() -> {
+            await().atMost(LONG).ignoreException(NoSuchFileException.class).untilAsserted(() -> {
                 DurableFiles.deleteTree(snapshot);
-                copy(data.path(), snapshot); // The node may replace a file meanwhile.
+                Folders.copy(data.path(), snapshot); // The node may replace a file meanwhile.
             });
             Files.deleteIfExists(snapshot.resolve(LogMark.FILE));
             Files.createLink(snapshot.resolve(LogMark.FILE), data.path().resolve(LogMark.FILE));
@@ -405,7 +405,7 @@ class RecoveryIT {
             cluster.stop(longest);
             Files.delete(home.resolve("n" + longest + "/store/list"));
             for (int id : List.of(longest, sound)) {
-                copy(home.resolve("n" + id), home.resolve("moved-" + id));
+                Folders.copy(home.resolve("n" + id), home.resolve("moved-" + id));
                 cluster.start(id, "moved-" + id, SEEDS);
             }
             ListApplier applier = node(cluster, longest).applier();
@@ -448,18 +448,6 @@ class RecoveryIT {
 
     private static int leader(TestCluster cluster) {
         return cluster.awaitLeader().id().value();
-    }
-
-    static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            files.forEach(file -> {
-                try {
-                    Files.copy(file, to.resolve(from.relativize(file).toString()));
-                } catch (IOException failure) {
-                    throw new UncheckedIOException(failure);
-                }
-            });
-        }
     }
 
     private static TestCluster.Running node(TestCluster cluster, int id) {

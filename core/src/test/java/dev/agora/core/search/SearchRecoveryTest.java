@@ -17,6 +17,7 @@ import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.runtime.Folders;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.command.Command;
@@ -83,7 +84,7 @@ final class SearchRecoveryTest {
             account = accountWith(node, "harbour");
             node.fill(account, Portion.SIZE, number -> "Subject: " + number);
         }
-        WordIndexTest.copy(data.resolve("before"), Files.createDirectory(data.resolve("after")));
+        Folders.copy(data.resolve("before"), data.resolve("after"));
         try (SingleNodeMail before = new SingleNodeMail(data.resolve("before"));
                 SingleNodeMail after = new SingleNodeMail(data.resolve("after"))) {
             Command seen = new Command.ChangeMessages(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
@@ -64,7 +64,7 @@ final class WordIndexTest {
             put(index, 2, "harbour");
             index.reached(ANNA, new Position(9));
             assertThat(find(index, Words.Field.BODY, "harbour")).containsExactly(1L, 2L);
-            copy(folder.resolve("index"), crashed);
+            Folders.copy(folder.resolve("index"), crashed);
         }
 
         try (WordIndex index = WordIndex.open(crashed)) {
@@ -74,15 +74,6 @@ final class WordIndexTest {
         try (WordIndex index = WordIndex.open(folder.resolve("index"))) {
             assertThat(index.position(ANNA)).isEqualTo(new Position(9));
             assertThat(find(index, Words.Field.BODY, "harbour")).containsExactly(1L, 2L);
-        }
-    }
-
-    /** Copies all that is in a folder into one that is there. */
-    static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.skip(1).toList()) {
-                Files.copy(file, to.resolve(from.relativize(file)));
-            }
         }
     }
 

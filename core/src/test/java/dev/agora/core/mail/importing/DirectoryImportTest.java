@@ -18,6 +18,7 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
+import dev.agora.core.runtime.Folders;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.AppPasswords;
@@ -33,7 +34,6 @@ import dev.agora.core.store.row.StoredObject;
 import dev.agora.core.store.row.UidBlock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -388,7 +388,7 @@ class DirectoryImportTest {
             old.write(new Command.CreateAccount(ANN, "hash"));
             old.deliver(ANN, "deleted later in the kept cluster");
         }
-        copy(home.resolve("old"), home.resolve("kept"));
+        Folders.copy(home.resolve("old"), home.resolve("kept"));
         try (SingleNodeMail old = open("old")) {
             old.deliver(ANN, "only here");
         }
@@ -409,7 +409,7 @@ class DirectoryImportTest {
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
         }
-        copy(home.resolve("old"), home.resolve("kept"));
+        Folders.copy(home.resolve("old"), home.resolve("kept"));
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount("new@example.org", "hash"));
         }
@@ -473,13 +473,5 @@ class DirectoryImportTest {
     private static boolean isDisabled(SingleNodeMail node, String address) {
         StoredAccount account = node.store.read(reads -> reads.account(address)).orElseThrow();
         return account.isDisabled();
-    }
-
-    static void copy(Path from, Path to) throws IOException {
-        try (var files = Files.walk(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(from.relativize(file).toString()));
-            }
-        }
     }
 }

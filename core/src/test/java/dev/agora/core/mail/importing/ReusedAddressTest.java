@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.raft.log.UnusedReplica;
+import dev.agora.core.runtime.Folders;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class ReusedAddressTest {
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
         }
-        DirectoryImportTest.copy(home.resolve("old"), home.resolve("kept"));
+        Folders.copy(home.resolve("old"), home.resolve("kept"));
     }
 
     @Test

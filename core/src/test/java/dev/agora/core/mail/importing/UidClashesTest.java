@@ -8,6 +8,7 @@ import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
+import dev.agora.core.runtime.Folders;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.CommandCodec;
@@ -46,7 +47,7 @@ class UidClashesTest {
             old.write(new Command.CreateAccount(ANN, "hash"));
             old.deliver(ANN, "common");
         }
-        DirectoryImportTest.copy(home.resolve("old"), home.resolve("kept"));
+        Folders.copy(home.resolve("old"), home.resolve("kept"));
         kept = new SingleNodeMail(home.resolve("kept"));
         common = kept.store.history();
         ann = kept.store.read(reads -> reads.account(ANN)).orElseThrow().id();
