@@ -4,7 +4,6 @@ import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
-import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Reason;
@@ -116,10 +115,10 @@ public final class ReplicatedDelivery implements DeliveryService {
 
     @Override
     public List<WriteResult<Delivered>> deliver(String sender, List<Recipient> recipients, Spool message) {
-        if (sender.length() > LONGEST_SENDER) {
+        if (sender.getBytes(StandardCharsets.UTF_8).length > LONGEST_SENDER) {
             return all(
                     recipients,
-                    new WriteResult.Refused<>(Reason.INVALID, "a sender has at most " + LONGEST_SENDER + " letters"));
+                    new WriteResult.Refused<>(Reason.INVALID, "a sender has at most " + LONGEST_SENDER + " octets"));
         }
         if (hasControl(sender) || recipients.stream().anyMatch(recipient -> hasControl(recipient.address()))) {
             return all(
@@ -241,8 +240,7 @@ public final class ReplicatedDelivery implements DeliveryService {
     }
 
     private Optional<StoredAccount> account(String name) {
-        return store.read(
-                reads -> reads.account(name).or(() -> DomainSpelling.other(name).flatMap(reads::account)));
+        return store.read(reads -> reads.recipient(name));
     }
 
     private static boolean hasControl(String text) {

@@ -3,7 +3,9 @@ package dev.agora.core.store;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Listing;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Metadata;
@@ -89,6 +91,17 @@ public final class MailReads {
     /** An account by its address or an alias, in lower case. */
     public Optional<StoredAccount> account(String address) {
         return state.find(Table.ADDRESSES, Keys.text(address)).flatMap(id -> account(new AccountId(Keys.number(id))));
+    }
+
+    /** The account that gets the mail to an address in lower case, whichever way its domain is spelled, and also if its letters are decomposed. */
+    public Optional<StoredAccount> recipient(String address) {
+        String composed = LinearText.composed(address);
+        return inEitherSpelling(address)
+                .or(() -> composed.equals(address) ? Optional.empty() : inEitherSpelling(composed));
+    }
+
+    private Optional<StoredAccount> inEitherSpelling(String address) {
+        return account(address).or(() -> DomainSpelling.other(address).flatMap(this::account));
     }
 
     /** The last position given out in an account; {@link Position#NONE} when there is no such account. */

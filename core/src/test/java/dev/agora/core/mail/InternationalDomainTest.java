@@ -55,6 +55,14 @@ class InternationalDomainTest {
     }
 
     @Test
+    void findsAUserByDecomposedLetters() {
+        AccountId joerg = create("jörg@xn--bcher-kva.example");
+
+        assertThat(owner(Normalizer.normalize("Jörg@bücher.example", Normalizer.Form.NFD)))
+                .isEqualTo(joerg);
+    }
+
+    @Test
     void takesNoOtherDomainForASpelling() {
         create("ann@fass.example");
 

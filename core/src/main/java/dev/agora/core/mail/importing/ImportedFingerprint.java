@@ -4,7 +4,6 @@ import dev.agora.core.mail.DeliveryFingerprint;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ClusterId;
-import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredEmail;
@@ -49,8 +48,7 @@ final class ImportedFingerprint {
     /** Whether mail to an address goes to this account. A former owner may hold the same bytes, and only one of the two can have the delivery's fingerprint. */
     private static boolean isOwner(Store source, StoredAccount account, String recipient) {
         String address = AccountView.plain(recipient.replace("\"", ""));
-        return source.read(reads -> reads.account(address)
-                        .or(() -> DomainSpelling.other(address).flatMap(reads::account)))
+        return source.read(reads -> reads.recipient(address))
                 .filter(owner -> owner.id().equals(account.id()))
                 .isPresent();
     }

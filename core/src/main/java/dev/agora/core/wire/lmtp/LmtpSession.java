@@ -14,6 +14,7 @@ import dev.agora.core.wire.lmtp.LmtpAction.Reply;
 import dev.agora.core.wire.lmtp.LmtpAction.Resolve;
 import dev.agora.core.wire.lmtp.LmtpAction.StartTls;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -249,8 +250,8 @@ final class LmtpSession {
         if (!path.parameters().isEmpty()) {
             return new Reply("555 5.5.4 Parameters of RCPT are not supported\r\n");
         }
-        if (path.address().length() > LONGEST_RECIPIENT) {
-            return new Reply("501 5.1.3 Address too long, at most " + LONGEST_RECIPIENT + " characters\r\n");
+        if (path.address().getBytes(StandardCharsets.UTF_8).length > LONGEST_RECIPIENT) {
+            return new Reply("501 5.1.3 Address too long, at most " + LONGEST_RECIPIENT + " octets\r\n");
         }
         if (recipients.size() >= MOST_RECIPIENTS) {
             return new Reply("452 4.5.3 Too many recipients, at most " + MOST_RECIPIENTS + "\r\n");

@@ -77,7 +77,7 @@ final class LmtpTranscriptTest {
     /** RFC 6531 §3.4, RFC 5321 §4.5.3.1.3. */
     @Test
     void takesAnAddressInUtf8AndRefusesAnEndlessOne() throws IOException {
-        String transcript = talk("LHLO me\r\nMAIL FROM:<jö@b> SMTPUTF8\r\nRCPT TO:<anna+" + "x".repeat(600)
+        String transcript = talk("LHLO me\r\nMAIL FROM:<jö@b> SMTPUTF8\r\nRCPT TO:<anna+" + "€".repeat(200)
                 + "@x>\r\nRCPT TO:<änne@x>\r\nBDAT 2 LAST\r\näQUIT\r\n");
 
         assertThat(transcript).containsSubsequence("SMTPUTF8", "501 5.1.3", "250 2.1.5", "250 2.0.0 Delivered");
