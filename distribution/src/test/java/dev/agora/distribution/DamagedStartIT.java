@@ -11,17 +11,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node starts although the tables that a start reads are damaged, and takes the data of the others. */
+/** A node starts although its store opens with damaged tables, whichever of them a start reads, and takes the data of the others. */
 class DamagedStartIT {
     private static final String BLOCKED = "203.0.113.7";
 
     @Test
-    void replacesAStoreWhoseSettingsAndBlocksCannotBeRead(@TempDir Path folder) throws Exception {
+    void replacesAStoreWhoseRowsCannotBeRead(@TempDir Path folder) throws Exception {
         try (ProcessCluster cluster = ProcessCluster.start(folder, "")) {
             NodeProcess victim = cluster.node(3);
             victim.ask(
@@ -33,8 +35,7 @@ class DamagedStartIT {
             ProcessCluster.awaitOpen(victim);
             victim.stop();
 
-            damage(victim, Table.SETTINGS);
-            damage(victim, Table.BLOCKS);
+            assertThat(damageRows(victim)).contains(Table.SETTINGS, Table.BLOCKS);
             victim.start();
 
             await().atMost(Duration.ofMinutes(2))
@@ -50,21 +51,24 @@ class DamagedStartIT {
         }
     }
 
-    /** Flips a bit in the first rows of each file of a table. A file names its column family among its properties. */
-    private static void damage(NodeProcess node, Table table) throws IOException {
+    /** Flips a bit in the first rows of each file but those without which the store does not open. A file names its column family among its properties. */
+    private static Set<Table> damageRows(NodeProcess node) throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.walk(node.data().resolve("store"))) {
             files = all.filter(file -> file.toString().endsWith(".sst")).toList();
         }
-        int damaged = 0;
+        Set<Table> damaged = EnumSet.noneOf(Table.class);
         for (Path file : files) {
             byte[] bytes = Files.readAllBytes(file);
-            if (new String(bytes, StandardCharsets.ISO_8859_1).contains("name" + table.columnFamily())) {
-                bytes[0] ^= 1;
-                Files.write(file, bytes);
-                damaged++;
+            String text = new String(bytes, StandardCharsets.ISO_8859_1);
+            bytes[0] ^= 1;
+            for (Table table : EnumSet.complementOf(EnumSet.of(Table.META, Table.RUNS))) {
+                if (text.contains("name" + table.columnFamily())) {
+                    Files.write(file, bytes);
+                    damaged.add(table);
+                }
             }
         }
-        assertThat(damaged).as("files of %s", table).isPositive();
+        return damaged;
     }
 }

@@ -413,10 +413,9 @@ class ConfigLoaderTest {
                         .proxy())
                 .isEqualTo(new ProxyConfig(
                         List.of("10.0.0.1"), List.of("10.0.0.2"), List.of("10.0.0.3"), List.of("10.0.0.4")));
-        assertThat(problems(load("--proxy.lmtp-ips=0.0.0.0/0")))
-                .singleElement()
-                .asString()
-                .contains("proxy.lmtp-ips", "name your proxies");
+        assertThat(problems(load("--proxy.lmtp-ips=0.0.0.0/0", "--proxy.imap-ips=::/00")))
+                .hasSize(2)
+                .allSatisfy(problem -> assertThat(problem).asString().contains("-ips", "name your proxies"));
     }
 
     @Test
