@@ -35,6 +35,8 @@ final class Appends implements AutoCloseable {
     private static final int UNDER_WAY = 4;
     /** Places whose messages wait for more. */
     private static final int MOST_WAITING = 16;
+    /** Messages that may be added while one waits. Clients take the highest UIDs for the newest mail. */
+    static final int MOST_OVERTAKING = 1024;
     /** Times that an operation is tried, each as long as a commit may take: an election passes meanwhile. */
     static final int TRIES = 10;
 
@@ -46,6 +48,7 @@ final class Appends implements AutoCloseable {
 
     private final Semaphore underWay = new Semaphore(UNDER_WAY);
     private final AtomicReference<Optional<IOException>> failure = new AtomicReference<>(Optional.empty());
+    private long added;
 
     Appends(MessageImport.Target target, Progress progress) {
         this.target = target;
@@ -77,15 +80,21 @@ final class Appends implements AutoCloseable {
 
     /** Adds a message. @throws IOException when an earlier one could not be stored: the cluster takes no changes */
     void add(Place place, Message message) throws IOException {
-        Batch batch = waiting.computeIfAbsent(place, Batch::new);
+        Batch batch = waiting.computeIfAbsent(place, _ -> new Batch(place, added));
+        added++;
         batch.messages.add(message);
         batch.octets += message.octets();
         if (batch.messages.size() >= MOST_TOGETHER || batch.octets >= MOST_OCTETS) {
             waiting.remove(place);
             begin(batch);
-        } else if (waiting.size() > MOST_WAITING) {
+        }
+        if (waiting.size() > MOST_WAITING || isOldestOverdue()) {
             beginOldest();
         }
+    }
+
+    private boolean isOldestOverdue() {
+        return !waiting.isEmpty() && added - waiting.firstEntry().getValue().addedBefore > MOST_OVERTAKING;
     }
 
     /** Stores what waits; returns when all is stored. @throws IOException when that could not be done */
@@ -206,11 +215,13 @@ final class Appends implements AutoCloseable {
     /** Messages that go to the same place. */
     private static final class Batch implements AutoCloseable {
         private final Place place;
+        private final long addedBefore;
         private final List<Message> messages = new ArrayList<>();
         private long octets;
 
-        Batch(Place place) {
+        Batch(Place place, long addedBefore) {
             this.place = place;
+            this.addedBefore = addedBefore;
         }
 
         @Override
