@@ -8,6 +8,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Metadata;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
@@ -16,9 +17,11 @@ import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.StoredObject;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -98,6 +101,43 @@ final class AccountDetails {
                 .forEach(alias -> progress.leftOut(
                         "alias " + alias + " of " + source.address(),
                         "the account was here already; add it by 'agora account alias' if it is wanted"));
+    }
+
+    /** Names what decides who gets in, and the quota, where {@code here} has it otherwise. Nothing tells on which side it was changed last. */
+    void tellOfOtherAccess(StoredAccount here) {
+        Map<String, Object> present = access(target, here);
+        List<String> others = access(from, source).entrySet().stream()
+                .filter(had -> !had.getValue().equals(present.get(had.getKey())))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!others.isEmpty()) {
+            progress.leftOut(
+                    String.join(", ", others) + " of " + source.address(),
+                    "not the same as in the cluster, which keeps its own; change what is out of date by 'agora account'");
+        }
+    }
+
+    private static Map<String, Object> access(Store store, StoredAccount account) {
+        return store.read(reads -> {
+            Map<String, Object> access = new LinkedHashMap<>();
+            access.put("the password", account.withEnabled(true).passwordHash());
+            access.put("the ban on logins", account.isDisabled());
+            access.put("the app passwords", values(reads, account, ObjectKind.APP_PASSWORD, ByteBuffer::wrap));
+            access.put("the role", values(reads, account, ObjectKind.ADMIN_ROLE, ByteBuffer::wrap));
+            access.put("the shares", values(reads, account, ObjectKind.SHARED_ACCOUNT, value -> {
+                SharedAccount shared = SharedAccount.decode(value);
+                return List.of(reads.account(shared.owner()).map(StoredAccount::address), shared.isReadOnly());
+            }));
+            access.put("the quota", account.storage().quota());
+            return access;
+        });
+    }
+
+    private static Set<Object> values(
+            MailReads reads, StoredAccount account, ObjectKind kind, Function<byte[], Object> meaning) {
+        return reads.objects(account.id(), kind).stream()
+                .map(object -> meaning.apply(object.value()))
+                .collect(Collectors.toSet());
     }
 
     /**

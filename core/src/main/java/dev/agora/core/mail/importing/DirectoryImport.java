@@ -171,6 +171,9 @@ public final class DirectoryImport {
         deferral.set(true);
         Collection<Taken> taken = importAccounts(source, store, since, sinceHere);
         deferral.set(false);
+        if (isAsked && own.isPresent()) {
+            taken.forEach(ids -> tellOfOtherAccess(store, ids));
+        }
         boolean mayReplace = own.isEmpty() && cluster.store().read(MailReads::hasDeletedAccounts);
         try (Appends appends = new Appends(cluster, counts)) {
             for (Taken ids : taken) {
@@ -200,6 +203,12 @@ public final class DirectoryImport {
         for (BlockChange block : store.read(reads -> reads.blocks())) {
             var _ = Appends.write(cluster.writer(), new Command.ChangeBlock(block));
         }
+    }
+
+    /** The cluster has lost changes, and the operator wants them back: a password that was changed then, or a ban, must not be lost without a word. */
+    private void tellOfOtherAccess(Store store, Taken ids) {
+        AccountDetails details = new AccountDetails(cluster, store, new SourceAccounts(store).get(ids.there), counts);
+        cluster.store().read(reads -> reads.account(ids.here)).ifPresent(details::tellOfOtherAccess);
     }
 
     /** The ids of an account in the source and in the cluster. */

@@ -385,11 +385,12 @@ final class Backups {
         }
         Optional<byte[]> opened = sealer().open(HexFormat.of().parseHex(check), PURPOSE);
         if (opened.isEmpty()) {
-            throw new AdminException(
-                    "the backup of cluster " + theirs + " was made with another cluster key than this cluster, "
-                            + cluster
-                            + ", has; start the nodes with the key that was set when the backup was made (cluster.key),"
-                            + " and restore again");
+            String remedy = theirs.equals(cluster)
+                    ? "if its disks went back to before that key came, change to it again by 'agora cluster key add' and 'use'"
+                    : "start the nodes with the key that was set when the backup was made (cluster.key)";
+            throw new AdminException("the backup of cluster " + theirs
+                    + " was made with another cluster key than this cluster, " + cluster + ", has; " + remedy
+                    + ", and restore again");
         }
     }
 

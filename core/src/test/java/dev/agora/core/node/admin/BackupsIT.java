@@ -197,6 +197,20 @@ class BackupsIT {
     }
 
     @Test
+    void tellsAClusterThatWentBackToRepeatTheChangeOfItsKey() throws Exception {
+        try (BackupNode source = new BackupNode(home, "source", 1, "the key after the change");
+                BackupNode target = new BackupNode(home, "target", 1, KEY)) {
+            fill(source);
+            assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
+
+            assertThat(run("restore", "saved", "--data.path=data/target")).isEqualTo(ExitCode.FAILURE);
+
+            assertThat(command.err()).contains("agora cluster key add").doesNotContain("start the nodes");
+            assertThat(target.resyncs).hasValue(0);
+        }
+    }
+
+    @Test
     void opensOlderCertificatesOnANodeThatHasOnlyTheNewKey() throws Exception {
         try (BackupNode source = new BackupNode(home, "source", 1, KEY);
                 BackupNode target = new BackupNode(home, "target", 2, "the next key")) {

@@ -1,0 +1,103 @@
+package dev.agora.core.mail.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.mail.objects.SharedAccount;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.ObjectChange;
+import dev.agora.core.model.ObjectKind;
+import dev.agora.core.raft.log.UnusedReplica;
+import dev.agora.core.runtime.Folders;
+import dev.agora.core.store.command.Command;
+import dev.agora.spi.tck.LogLines;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster that went back gets its own later backup. It keeps its passwords and rights, so the operator must hear which changes of them are lost. */
+class LostAccessTest {
+    private static final String ANN = "ann@example.org";
+    private static final String EVE = "eve@example.org";
+
+    @TempDir
+    private Path home = Path.of("");
+
+    @BeforeEach
+    void eveReadsAnnsMailInBoth() throws IOException {
+        try (SingleNodeMail backup = new SingleNodeMail(home.resolve("backup"))) {
+            List.of(ANN, EVE).forEach(address -> backup.write(new Command.CreateAccount(address, "hash")));
+            add(backup, 2, ObjectKind.SHARED_ACCOUNT, 0, new SharedAccount(new AccountId(1), true).encode());
+        }
+        Folders.copy(home.resolve("backup"), home.resolve("cluster"));
+    }
+
+    @Test
+    void namesNothingWhenOnlyMailWasLost() throws IOException {
+        assertThat(leftOutAfter(backup -> backup.deliver(ANN, "only in the backup")))
+                .isEmpty();
+    }
+
+    @Test
+    void namesEachAccountWithWhatDiffers() throws IOException {
+        List<String> leftOut = leftOutAfter(backup -> {
+            backup.write(new Command.SetPassword(ANN, "another hash"));
+            backup.write(new Command.SetQuota(ANN, 9_000_000));
+            backup.write(new Command.SetEnabled(EVE, false));
+            backup.write(new Command.SetObjects(
+                    new AccountId(2),
+                    ObjectKind.SHARED_ACCOUNT,
+                    List.of(new ObjectChange(share(backup), Optional.empty()))));
+        });
+
+        assertThat(leftOut)
+                .satisfiesExactly(
+                        ann -> assertThat(ann).contains("the password, the quota of " + ANN),
+                        eve -> assertThat(eve).contains("the ban on logins, the shares of " + EVE));
+    }
+
+    @Test
+    void namesTheRoleOfAnAccountThatComesBack() throws IOException {
+        List<String> leftOut = leftOutAfter(backup -> {
+            backup.write(new Command.CreateAccount("boss@example.org", "a third hash"));
+            add(backup, 3, ObjectKind.ADMIN_ROLE, ObjectChange.ONLY, new byte[] {1});
+        });
+
+        assertThat(leftOut).singleElement().asString().contains("the role of boss@example.org");
+    }
+
+    private static long share(SingleNodeMail node) {
+        return node.store
+                .read(reads -> reads.objects(new AccountId(2), ObjectKind.SHARED_ACCOUNT))
+                .getFirst()
+                .id();
+    }
+
+    private static void add(SingleNodeMail node, long account, ObjectKind kind, long id, byte[] value) {
+        node.write(new Command.SetObjects(
+                new AccountId(account), kind, List.of(new ObjectChange(id, Optional.of(value)))));
+    }
+
+    private List<String> leftOutAfter(Consumer<SingleNodeMail> lostChanges) throws IOException {
+        try (SingleNodeMail backup = new SingleNodeMail(home.resolve("backup"))) {
+            lostChanges.accept(backup);
+        }
+        try (SingleNodeMail cluster = new SingleNodeMail(home.resolve("cluster"));
+                LogLines log = new LogLines(DirectoryImport.class.getName())) {
+            cluster.store.beginEpoch(7, Instant.EPOCH);
+            new DirectoryImport(cluster.importTarget(), Progress.NONE)
+                    .again()
+                    .run(
+                            new UnusedReplica(home.resolve("backup"), new ClusterId(1, 2), Optional.empty()),
+                            Optional.of(cluster.store.history()));
+            return log.with("WARN", "is left out");
+        }
+    }
+}
