@@ -48,7 +48,7 @@ public final class AdminApi {
                 methods.add(new JmapMethod(method.wireName(), Capability.CORE, method.access() == Access.CHANGE, call));
             }
         }
-        // Each call checks its rights by itself, so that a refusal is audited.
+        // Each call checks its rights by itself, for they may be lost while a request runs; that refusal is audited.
         this.processor = new JmapProcessor(mail, methods, Room.ADMINISTRATORS, (_, _) -> true);
     }
 
