@@ -16,6 +16,7 @@ public final class AgoraNode implements RunningNode {
     private final Closing closing;
     private final AtomicBoolean isToStartAgain = new AtomicBoolean();
     private final AtomicBoolean isRemoved = new AtomicBoolean();
+    private final AtomicBoolean hasOpened = new AtomicBoolean();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
 
@@ -37,6 +38,16 @@ public final class AgoraNode implements RunningNode {
     @Override
     public boolean isRemoved() {
         return isRemoved.get();
+    }
+
+    /** Notes that it lets clients in from now on; false when it did already. */
+    boolean opens() {
+        return hasOpened.compareAndSet(false, true);
+    }
+
+    /** Whether it has been in touch with its cluster since it started. Until then its rows may be of any age. */
+    boolean hasOpened() {
+        return hasOpened.get();
     }
 
     void markRemoved() {

@@ -229,7 +229,7 @@ public final class NodeAssembly {
                 replication.served(),
                 writer,
                 random,
-                NodeSecurity.policy(config),
+                NodeSecurity.policy(config, node::hasOpened),
                 replication.raft().dataLoss()::isImportDue);
         relay.connect(notifier, bus, logins);
         bus.listen(relay);

@@ -7,7 +7,6 @@ import dev.agora.core.node.clients.Listeners;
 import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.core.wire.net.ListenException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +22,6 @@ final class Reception {
     private final NodeId self;
     private final Listeners listeners;
     private final AgoraNode node;
-    private final AtomicBoolean isOpen = new AtomicBoolean();
 
     Reception(GossipMembership membership, Listeners listeners, AgoraNode node) {
         this.membership = membership;
@@ -33,11 +31,11 @@ final class Reception {
     }
 
     void changed(Readiness now) {
-        if (now.isolation().isEmpty() && isOpen.compareAndSet(false, true)) {
+        if (now.isolation().isEmpty() && node.opens()) {
             Thread.ofVirtual().name("client-listeners").start(this::open);
         } else if (now.isReady()) {
             log.info("node {} takes mail again", self);
-        } else if (isOpen.get()) {
+        } else if (node.hasOpened()) {
             String reasons = now.hindrances().stream().map(Hindrance::reason).collect(Collectors.joining("; "));
             log.warn("node {} takes no mail: {}", self, reasons);
         }

@@ -69,9 +69,9 @@ public final class PasswordLogins implements Authenticator {
      * @param acceptsWhenIsolated whether a password that fits what this replica knows is enough while the cluster is out of reach
      * @param keepsScram whether a new password gets a verifier for SCRAM too
      */
-    public record Policy(boolean acceptsWhenIsolated, boolean keepsScram) {
+    public record Policy(BooleanSupplier acceptsWhenIsolated, boolean keepsScram) {
         /** The defaults. */
-        public static final Policy STANDARD = new Policy(false, false);
+        public static final Policy STANDARD = new Policy(() -> false, false);
     }
 
     /**
@@ -195,7 +195,7 @@ public final class PasswordLogins implements Authenticator {
     boolean mayAccept(Freshness freshness, String name) {
         return freshness == Freshness.NEWEST
                 || (freshness == Freshness.UNCONFIRMED
-                        && policy.acceptsWhenIsolated
+                        && policy.acceptsWhenIsolated.getAsBoolean()
                         && usable(name)
                                 .filter(account -> doubts.concern(account.id()))
                                 .isEmpty());

@@ -123,7 +123,11 @@ class CutOffAnswersTest {
         addAnn();
         cutOff();
         PasswordLogins lenient = new PasswordLogins(
-                node.store, node.writer, RandomSource.secure(), new PasswordLogins.Policy(true, false), () -> false);
+                node.store,
+                node.writer,
+                RandomSource.secure(),
+                new PasswordLogins.Policy(() -> true, false),
+                () -> false);
 
         assertThat(lenient.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
         assertThat(lenient.verify("ann@example.org", "wrong")).isInstanceOf(LoginOutcome.Unavailable.class);

@@ -226,7 +226,11 @@ final class AppPasswordsTest {
     @Test
     void acceptsItWhileCutOffWhenTheSettingAllows() {
         logins = new PasswordLogins(
-                node.store, node.writer, RandomSource.secure(), new PasswordLogins.Policy(true, false), () -> false);
+                node.store,
+                node.writer,
+                RandomSource.secure(),
+                new PasswordLogins.Policy(() -> true, false),
+                () -> false);
 
         cutOff();
 

@@ -186,8 +186,8 @@ final class ClusterKeys {
                                 "reads.logins-when-isolated",
                                 KeyType.CHOICE,
                                 "verified",
-                                "Which logins a node accepts while it cannot reach a quorum: those it verified in the last"
-                                        + " minutes, or all that fit the passwords it knows, which may have changed.")
+                                "Which logins a node accepts once it has lost its quorum: those it verified, while they are used"
+                                        + " every five minutes, or all that fit the passwords it knows, which may have changed.")
                         .choices("verified", "all"));
     }
 

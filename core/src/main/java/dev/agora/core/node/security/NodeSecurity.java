@@ -52,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -115,10 +116,11 @@ public final class NodeSecurity implements ChangeListener {
                 config.cluster().key().isPresent());
     }
 
-    /** How passwords are kept and accepted. */
-    public static PasswordLogins.Policy policy(AgoraConfig config) {
+    /** How passwords are kept and accepted. The SASL socket and the administration answer before the node {@code hasOpened}, when its passwords may be of any age. */
+    public static PasswordLogins.Policy policy(AgoraConfig config, BooleanSupplier hasOpened) {
         return new PasswordLogins.Policy(
-                config.reads().acceptLoginsWhenIsolated(), config.security().scram());
+                () -> config.reads().acceptLoginsWhenIsolated() && hasOpened.getAsBoolean(),
+                config.security().scram());
     }
 
     /** Connects it to the log and the bus; to be called before the bus has a coordinator. @throws IOException when no certificate can be had */

@@ -40,7 +40,11 @@ final class MissedRevocationsTest {
         node = new SingleNodeMail(folder, Duration.ofMillis(500));
         node.addAccount(ANN, "secret");
         logins = new PasswordLogins(
-                node.store, node.writer, RandomSource.secure(), new PasswordLogins.Policy(true, false), () -> false);
+                node.store,
+                node.writer,
+                RandomSource.secure(),
+                new PasswordLogins.Policy(() -> true, false),
+                () -> false);
         login = (LoginOutcome.Accepted) logins.vouch(ANN);
         Sessions sessions = new Sessions(node.notifier);
         session = sessions.open(new Sessions.Who("imap", login.account(), login.credential()));

@@ -93,7 +93,7 @@ final class ScramMechanismTest {
 
     @Test
     void answersForANameWithoutAccountAsForAnyOther() {
-        PasswordLogins.Policy keeping = new PasswordLogins.Policy(false, true);
+        PasswordLogins.Policy keeping = new PasswordLogins.Policy(() -> false, true);
         PasswordLogins passwords =
                 new PasswordLogins(node.store, node.writer, RandomSource.secure(), keeping, () -> false);
         new ReplicatedAccounts(node.store, node.writer, passwords).add("ada@example.org", "pencil");
