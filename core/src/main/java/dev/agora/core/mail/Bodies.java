@@ -181,8 +181,8 @@ public final class Bodies {
     }
 
     /** Gives the file of a large message a second name, see {@link Blobs#link}. */
-    public boolean link(LargeBlob blob, Path name) throws IOException {
-        return blobs.link(blob, name);
+    public boolean link(LargeBlob blob, Path name, boolean mayWait) throws IOException {
+        return blobs.link(blob, name, mayWait);
     }
 
     /** See {@link Blobs#mendLink}. */

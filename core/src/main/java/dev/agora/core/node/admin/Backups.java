@@ -191,6 +191,7 @@ final class Backups {
     /** Gives each large blob that is named now a second name. At last, one that no node has becomes an empty file, so that a backup which has it keeps it. */
     private void link(boolean isLast) throws IOException {
         byte[] after = new byte[0];
+        boolean mayWait = true;
         while (true) {
             byte[] from = after;
             List<LargeBlob> portion = parts.store.read(reads -> reads.largeBlobsAfter(from, PORTION));
@@ -201,7 +202,9 @@ final class Backups {
                 Path link = scratch.resolve(BlobFiles.relativePath(blob.blob()));
                 if (!Files.exists(link)) {
                     Files.createDirectories(link.getParent());
-                    if (!parts.bodies.link(blob, link) && isLast) {
+                    boolean isLinked = parts.bodies.link(blob, link, mayWait);
+                    mayWait &= isLinked; // Waiting for each of many blobs that no node has would take days.
+                    if (!isLinked && isLast) {
                         Files.createFile(link);
                     }
                 }

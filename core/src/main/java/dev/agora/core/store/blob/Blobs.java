@@ -136,9 +136,9 @@ public final class Blobs implements BlobListener, AutoCloseable {
         return isHere || fetcher.fetchOnce(blob) ? Optional.of(files.path(blob.blob())) : Optional.empty();
     }
 
-    /** Gives a blob's file a second name without reading it; waits a while for a blob that is missing here, false when it does not come. */
-    public boolean link(LargeBlob blob, Path name) throws IOException {
-        boolean isHere = files.has(blob.blob(), blob.octets()) || obtain(blob);
+    /** Gives a blob's file a second name without reading it; false when it is missing here and does not come. Unless {@code mayWait}, each replica is asked once. */
+    public boolean link(LargeBlob blob, Path name, boolean mayWait) throws IOException {
+        boolean isHere = files.has(blob.blob(), blob.octets()) || (mayWait ? obtain(blob) : fetcher.fetchOnce(blob));
         if (isHere) {
             try {
                 Files.createLink(name, files.path(blob.blob()));

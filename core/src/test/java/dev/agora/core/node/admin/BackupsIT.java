@@ -13,6 +13,7 @@ import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.node.CommandLine;
 import dev.agora.core.node.keys.StoreSecret;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.Authenticator.LoginOutcome;
@@ -26,8 +27,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code agora backup} and {@code agora restore}, from the command line to the store and back. */
@@ -354,6 +357,23 @@ class BackupsIT {
             assertThat(command.err()).contains("1 messages are lost or damaged");
             assertThat(saved).isNotEmptyFile();
             assertThat(run("backup", "verify", "other")).isZero();
+        }
+    }
+
+    /** A wait for each would take 1,000 s. */
+    @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    void waitsOnlyForTheFirstOfManyLostMessages() throws Exception {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY)) {
+            source.mail.write(new Command.CreateAccount(ANN, "hash"));
+            for (int number = 0; number < 100; number++) {
+                source.deliver(number + "x".repeat(100_000));
+            }
+            DurableFiles.deleteTree(home.resolve("data/source/blobs"));
+
+            assertThat(run("backup", "saved")).isEqualTo(ExitCode.FAILURE);
+
+            assertThat(command.err()).contains("100 messages are lost or damaged");
         }
     }
 

@@ -271,7 +271,7 @@ class BlobsTest {
     void givesNothingOfAMissingBlobThatNobodyNames() throws IOException {
         Blobs blobs = nodes.get(1).blobs;
 
-        assertThat(blobs.link(blob(bytes), directory.resolve("link"))).isFalse();
+        assertThat(blobs.link(blob(bytes), directory.resolve("link"), true)).isFalse();
         assertThat(blobs.open(blob(bytes))).isEmpty();
     }
 
@@ -439,7 +439,7 @@ class BlobsTest {
         damage(nodes.get(1), blob);
         Path link = directory.resolve("link");
 
-        assertThat(nodes.get(1).blobs.link(blob, link)).isTrue();
+        assertThat(nodes.get(1).blobs.link(blob, link, true)).isTrue();
         assertThat(Files.readAllBytes(link)).isNotEqualTo(bytes);
 
         nodes.get(1).blobs.mendLink(blob, link);
