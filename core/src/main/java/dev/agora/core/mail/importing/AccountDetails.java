@@ -103,18 +103,15 @@ final class AccountDetails {
                         "the account was here already; add it by 'agora account alias' if it is wanted"));
     }
 
-    /** Names what decides who gets in, and the quota, where {@code here} has it otherwise. Nothing tells on which side it was changed last. */
-    void tellOfOtherAccess(StoredAccount here) {
+    /** Names the passwords, rights and quota that {@code here} has otherwise; empty when there are none. Nothing tells on which side they were changed last. */
+    Optional<String> otherAccess(StoredAccount here) {
         Map<String, Object> present = access(target, here);
-        List<String> others = access(from, source).entrySet().stream()
+        String others = access(from, source).entrySet().stream()
                 .filter(had -> !had.getValue().equals(present.get(had.getKey())))
                 .map(Map.Entry::getKey)
-                .toList();
-        if (!others.isEmpty()) {
-            progress.leftOut(
-                    String.join(", ", others) + " of " + source.address(),
-                    "not the same as in the cluster, which keeps its own; change what is out of date by 'agora account'");
-        }
+                .collect(Collectors.joining(", "));
+        boolean isAlias = !here.address().equals(source.address());
+        return others.isEmpty() || isAlias ? Optional.empty() : Optional.of(others + " of " + source.address());
     }
 
     private static Map<String, Object> access(Store store, StoredAccount account) {

@@ -58,6 +58,9 @@ public final class DirectoryImport {
     /** Each message is compared with those that have its bytes, so their number is bounded. Beyond it only the fingerprint tells a repeat. */
     private static final int MOST_COMPARED = 100;
 
+    private static final String OTHER_ACCESS =
+            "the cluster has it otherwise, and keeps that; unless it was changed here since, change it by 'agora account'";
+
     private final MessageImport.Target cluster;
     private final MailboxMaker mailboxes;
     private final ImportCounts counts;
@@ -65,7 +68,7 @@ public final class DirectoryImport {
     private boolean isWhole;
     private boolean isAsked;
     private boolean takesAnyAge;
-    private boolean isOwnCopy;
+    private boolean isBackup;
     private Deferral deferral = _ -> {};
 
     /** Imports into a cluster; {@code progress} hears of each message. */
@@ -87,9 +90,9 @@ public final class DirectoryImport {
         return this;
     }
 
-    /** Links the files of large messages and does not copy them: for a directory that the node has written itself, and deletes afterwards. */
-    public DirectoryImport ofOwnCopy() {
-        isOwnCopy = true;
+    /** For a backup, which the node has written itself and deletes afterwards: files of large messages are linked, and lost passwords and rights count as left out. */
+    public DirectoryImport ofBackup() {
+        isBackup = true;
         return this;
     }
 
@@ -171,7 +174,7 @@ public final class DirectoryImport {
         deferral.set(true);
         Collection<Taken> taken = importAccounts(source, store, since, sinceHere);
         deferral.set(false);
-        if (isAsked && own.isPresent()) {
+        if (own.isPresent()) {
             taken.forEach(ids -> tellOfOtherAccess(store, ids));
         }
         boolean mayReplace = own.isEmpty() && cluster.store().read(MailReads::hasDeletedAccounts);
@@ -200,15 +203,28 @@ public final class DirectoryImport {
                                 other -> restored(source, other));
             }
         }
-        for (BlockChange block : store.read(reads -> reads.blocks())) {
-            var _ = Appends.write(cluster.writer(), new Command.ChangeBlock(block));
+        try (SideBySide steps = new SideBySide()) {
+            for (BlockChange block : store.read(reads -> reads.blocks())) {
+                steps.add(() -> Appends.write(cluster.writer(), new Command.ChangeBlock(block)));
+            }
         }
     }
 
-    /** The cluster has lost changes, and the operator wants them back: a password that was changed then, or a ban, must not be lost without a word. */
+    /** The cluster has lost changes. A new password among them, or a ban, must not be lost without a word. */
     private void tellOfOtherAccess(Store store, Taken ids) {
-        AccountDetails details = new AccountDetails(cluster, store, new SourceAccounts(store).get(ids.there), counts);
-        cluster.store().read(reads -> reads.account(ids.here)).ifPresent(details::tellOfOtherAccess);
+        StoredAccount account = new SourceAccounts(store).get(ids.there);
+        AccountDetails details = new AccountDetails(cluster, store, account, counts);
+        try {
+            Optional<String> other =
+                    cluster.store().read(reads -> reads.account(ids.here)).flatMap(details::otherAccess);
+            if (other.isPresent() && isBackup) {
+                counts.leftOut(other.get(), OTHER_ACCESS);
+            } else if (other.isPresent()) {
+                log.warn("{}: {}", other.get(), OTHER_ACCESS);
+            }
+        } catch (StoreException failed) { // The mail is wanted all the same.
+            log.warn("the rights of {} cannot be compared: {}", account.address(), failed.getMessage());
+        }
     }
 
     /** The ids of an account in the source and in the cluster. */
@@ -454,7 +470,7 @@ public final class DirectoryImport {
             return Optional.of(Bodies.take(blob, inline.get()));
         }
         Optional<NewMessage> own = cluster.bodies()
-                .takeFile(origin.replica.folder().resolve(BlobFiles.relativePath(blob)), blob, isOwnCopy);
+                .takeFile(origin.replica.folder().resolve(BlobFiles.relativePath(blob)), blob, isBackup);
         if (own.isPresent()) {
             return own;
         }

@@ -208,7 +208,7 @@ final class Imports implements AutoCloseable {
     synchronized String restore(Path folder, ClusterId cluster, Progress progress) throws IOException {
         UnusedReplica replica = new UnusedReplica(folder, cluster, Optional.empty());
         expectRestore(cluster);
-        return run(asked(progress).ofOwnCopy().whole(), replica, Optional.empty());
+        return run(asked(progress).ofBackup().whole(), replica, Optional.empty());
     }
 
     /** An import that an operator asks for, perhaps to bring back an account that an earlier one had made. */
@@ -277,7 +277,7 @@ final class Imports implements AutoCloseable {
 
     /** Imports what a backup in {@code folder} holds and this cluster lacks. */
     String merge(Path folder, ClusterId cluster, Progress progress) throws IOException {
-        String summary = run(asked(progress).ofOwnCopy(), new UnusedReplica(folder, cluster, Optional.empty()));
+        String summary = run(asked(progress).ofBackup(), new UnusedReplica(folder, cluster, Optional.empty()));
         note(jobs -> jobs.filter(job -> !job.equals(MERGE + cluster)));
         return summary;
     }

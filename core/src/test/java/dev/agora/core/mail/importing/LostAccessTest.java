@@ -9,15 +9,20 @@ import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.raft.log.UnusedReplica;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Folders;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.row.Table;
 import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +78,38 @@ class LostAccessTest {
         assertThat(leftOut).singleElement().asString().contains("the role of boss@example.org");
     }
 
+    @Test
+    void onlyWarnsOfWhatWasSetAside() throws IOException {
+        List<String> warnings =
+                warningsAfter(aside -> aside.write(new Command.SetPassword(ANN, "another hash")), work -> work);
+
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("the password of " + ANN)
+                .doesNotContain("left out");
+    }
+
+    @Test
+    void importsTheMailThoughTheRightsCannotBeRead() throws IOException {
+        try (SingleNodeMail backup = new SingleNodeMail(home.resolve("backup"))) {
+            backup.deliver(ANN, "only in the backup");
+        }
+        for (Path file : DurableFiles.entries(home.resolve("backup/store/db-1"), "*.sst")) {
+            byte[] bytes = Files.readAllBytes(file);
+            if (new String(bytes, StandardCharsets.ISO_8859_1).contains("name" + Table.OBJECTS.columnFamily())) {
+                bytes[0] ^= 1;
+                Files.write(file, bytes);
+            }
+        }
+
+        assertThat(warningsOfImport(work -> work)).anyMatch(line -> line.contains(EVE + " cannot be compared"));
+
+        try (SingleNodeMail cluster = new SingleNodeMail(home.resolve("cluster"))) {
+            assertThat(cluster.inbox(new AccountId(1)).messages()).isOne();
+        }
+    }
+
     private static long share(SingleNodeMail node) {
         return node.store
                 .read(reads -> reads.objects(new AccountId(2), ObjectKind.SHARED_ACCOUNT))
@@ -86,18 +123,28 @@ class LostAccessTest {
     }
 
     private List<String> leftOutAfter(Consumer<SingleNodeMail> lostChanges) throws IOException {
+        return warningsAfter(lostChanges, work -> work.again().ofBackup()).stream()
+                .filter(line -> line.contains("is left out"))
+                .toList();
+    }
+
+    private List<String> warningsAfter(Consumer<SingleNodeMail> lostChanges, UnaryOperator<DirectoryImport> kind)
+            throws IOException {
         try (SingleNodeMail backup = new SingleNodeMail(home.resolve("backup"))) {
             lostChanges.accept(backup);
         }
+        return warningsOfImport(kind);
+    }
+
+    private List<String> warningsOfImport(UnaryOperator<DirectoryImport> kind) throws IOException {
         try (SingleNodeMail cluster = new SingleNodeMail(home.resolve("cluster"));
                 LogLines log = new LogLines(DirectoryImport.class.getName())) {
             cluster.store.beginEpoch(7, Instant.EPOCH);
-            new DirectoryImport(cluster.importTarget(), Progress.NONE)
-                    .again()
+            kind.apply(new DirectoryImport(cluster.importTarget(), Progress.NONE))
                     .run(
                             new UnusedReplica(home.resolve("backup"), new ClusterId(1, 2), Optional.empty()),
                             Optional.of(cluster.store.history()));
-            return log.with("WARN", "is left out");
+            return log.with("WARN", "");
         }
     }
 }
