@@ -2,6 +2,7 @@ package dev.agora.core.runtime;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -15,12 +16,20 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /** Writes files so that a power failure leaves them whole. Each call waits for the disk, and an interrupt does not break it off. Stateless. */
 public final class DurableFiles {
+    /** How many files {@link #syncAll} syncs in the time of one. */
+    public static final int SYNCS_AT_ONCE = 32;
+
     private static final Set<StandardOpenOption> FROM_THE_START =
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
     private static final FileAttribute<?> PRIVATE =
@@ -69,6 +78,30 @@ public final class DurableFiles {
                 channel.force(true);
             }
         });
+    }
+
+    /** The same for many. A file system serves the syncs that wait together with one write of its journal. Returns, or throws, when all have ended. */
+    public static void syncAll(Collection<Path> paths) throws IOException {
+        try (ExecutorService threads = Executors.newFixedThreadPool(
+                SYNCS_AT_ONCE, Thread.ofPlatform().daemon().name("sync").factory())) {
+            CompletableFuture.allOf(paths.stream()
+                            .map(path -> CompletableFuture.runAsync(() -> syncUnchecked(path), threads))
+                            .toArray(CompletableFuture[]::new))
+                    .join();
+        } catch (CompletionException failed) {
+            if (failed.getCause() instanceof UncheckedIOException disk) {
+                throw disk.getCause();
+            }
+            throw failed;
+        }
+    }
+
+    private static void syncUnchecked(Path path) {
+        try {
+            sync(path);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     /** Cuts a file to a length, writes its content over itself, and makes it last. After a failed sync, Linux shows bytes that are not on the disk, and no later sync writes them. */

@@ -7,17 +7,21 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.replication.SnapshotCheck;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Lane;
 import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -98,6 +102,23 @@ class SlowCopyIT {
     }
 
     @Test
+    void writesTheMembersToDiskOnlyWithTheFirstAndTheLastChunk() throws IOException {
+        Set<String> withMembers = ConcurrentHashMap.newKeySet();
+        CodeInjectionForTesting.put(INSTALL, (_, _, arguments) -> {
+            InstallSnapshotRequestProto request = (InstallSnapshotRequestProto) arguments[0];
+            if (request.hasLastRaftConfigurationLogEntryProto()) {
+                SnapshotChunkProto chunk = request.getSnapshotChunk();
+                withMembers.add(chunk.getDone() ? "last" : "chunk " + chunk.getRequestIndex());
+            }
+            return true;
+        });
+
+        join();
+
+        assertThat(withMembers).containsExactlyInAnyOrder("chunk 0", "last");
+    }
+
+    @Test
     void sendsANewSnapshotInPlaceOfADamagedOne() throws IOException {
         mail.close();
         cluster.close();
@@ -120,10 +141,10 @@ class SlowCopyIT {
 
     @Test
     void resumesTheCopyAfterJoinerAndLeaderHaveRestarted() throws IOException {
-        List<String> sent = new CopyOnWriteArrayList<>();
+        AtomicInteger sent = new AtomicInteger();
         AtomicBoolean isCut = new AtomicBoolean();
-        beforeEachChunk(chunk -> {
-            if (isCut.get() || chunk.getFileChunks(0).getFilename().endsWith("table5")) {
+        beforeEachChunk(_ -> {
+            if (isCut.get() || keptFiles() > 0) {
                 isCut.set(true);
                 throw new IllegalStateException("the line is cut");
             }
@@ -131,16 +152,30 @@ class SlowCopyIT {
         cluster.start(2, "n2", SEEDS);
         await().atMost(LONG).untilTrue(isCut);
         cluster.stop(2);
+        int kept = keptFiles();
         cluster.stop(1);
         cluster.start(1, "n1", List.of());
-        beforeEachChunk(chunk -> sent.add(chunk.getFileChunks(0).getFilename()));
+        beforeEachChunk(chunk -> sent.set(chunk.getRequestIndex() + 1));
 
         join();
         cluster.stop(2);
 
-        assertThat(sent).anyMatch(file -> file.endsWith("table5")).noneMatch(file -> file.endsWith("table4"));
+        assertThat(sent)
+                .as("a chunk for the list, and for each table that lacked")
+                .hasValueBetween(1, 1 + FILES - kept);
+        assertThat(kept).isPositive();
         try (Stream<Path> groups = Files.list(home.resolve("n2").resolve(DataDirectory.RAFT))) {
             assertThat(groups).isNotEmpty().noneMatch(group -> Files.exists(group.resolve("tmp")));
+        }
+    }
+
+    private int keptFiles() {
+        try {
+            Path group = DurableFiles.entries(home.resolve("n2").resolve(DataDirectory.RAFT))
+                    .getFirst();
+            return DurableFiles.entries(group.resolve("tmp/whole-1")).size();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
     }
 

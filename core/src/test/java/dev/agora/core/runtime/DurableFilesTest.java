@@ -1,12 +1,16 @@
 package dev.agora.core.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +39,25 @@ class DurableFilesTest {
 
         assertThat(file).hasBinaryContent(new byte[] {1, 2, 3});
         assertThat(DurableFiles.fresh(file)).doesNotExist();
+    }
+
+    @Test
+    void tellsWhichOfManyFilesWasNotSynced() throws IOException {
+        List<Path> files = List.of(Files.createFile(folder.resolve("file")), folder.resolve("absent"), folder);
+
+        assertThatThrownBy(() -> DurableFiles.syncAll(files))
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageEndingWith("absent");
+    }
+
+    @Test
+    void syncsManyFilesThoughItsThreadIsInterrupted() {
+        Thread.currentThread().interrupt();
+
+        assertThatCode(() -> DurableFiles.syncAll(Collections.nCopies(3 * DurableFiles.SYNCS_AT_ONCE, folder)))
+                .doesNotThrowAnyException();
+
+        assertThat(Thread.interrupted()).isTrue();
     }
 
     @Test

@@ -6,15 +6,12 @@ import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -35,6 +32,11 @@ public final class BackupWriter implements AutoCloseable {
     /** File browsers and NAS systems put entries of their own beside them. */
     private static final String BLOB_FOLDERS = "[0-9a-f][0-9a-f]";
 
+    /** Files are synced together when they are so many, or so large. */
+    static final int MOST_UNSAVED = 256;
+
+    private static final long MOST_UNSAVED_OCTETS = 256L << 20;
+
     private final Path root;
     private final String state;
     private final Closeable lock;
@@ -44,6 +46,10 @@ public final class BackupWriter implements AutoCloseable {
     private final Map<String, String> formerStates = new HashMap<>();
 
     private final Map<String, String> formerDigests = new HashMap<>();
+    /** Whole files that may not be on disk yet, with the names that they get then. */
+    private final Map<Path, Path> unsaved = new HashMap<>();
+
+    private long unsavedOctets;
 
     /**
      * Begins a backup; {@code label} says what it is one of.
@@ -183,19 +189,13 @@ public final class BackupWriter implements AutoCloseable {
         sums.write(line + "\n");
     }
 
-    /** Writes a file, durably. Returns false, and leaves it out, when a blob is another one than its name says. */
+    /** Writes a file. Returns false, and leaves it out, when a blob is another one than its name says. */
     public boolean write(Offer offer, Source source) throws IOException {
         String place = offer.isBlob() ? offer.name : state + offer.lastName();
-        Path fresh = root.resolve(state).resolve("incoming");
+        Path fresh = root.resolve(state).resolve("incoming-" + unsaved.size());
         MessageDigest sum = Sha256.begin();
-        try (FileChannel channel = FileChannel.open(
-                        fresh,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.TRUNCATE_EXISTING);
-                OutputStream output = new DigestOutputStream(Channels.newOutputStream(channel), sum)) {
+        try (OutputStream output = new DigestOutputStream(Files.newOutputStream(fresh), sum)) {
             source.writeTo(output);
-            channel.force(true);
         }
         String digest = HexFormat.of().formatHex(sum.digest());
         if (offer.isBlob() && !digest.equals(digestOf(offer.name))) {
@@ -205,9 +205,28 @@ public final class BackupWriter implements AutoCloseable {
         Path target = root.resolve(place);
         DurableFiles.createPrivateDirectory(Objects.requireNonNull(target.getParent()));
         Files.setLastModifiedTime(fresh, FileTime.from(offer.modified, TimeUnit.MICROSECONDS));
-        Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         note(digest, place);
+        unsaved.put(fresh, target);
+        unsavedOctets += offer.octets;
+        if (unsaved.size() == MOST_UNSAVED || unsavedOctets >= MOST_UNSAVED_OCTETS) {
+            save();
+        }
         return true;
+    }
+
+    /** A file is on disk before it has its name, for {@link #has} trusts name and size. A sync that failed is not repeated: the second would pass. */
+    private void save() throws IOException {
+        Map<Path, Path> files = Map.copyOf(unsaved);
+        unsaved.clear();
+        unsavedOctets = 0;
+        DurableFiles.syncAll(files.keySet());
+        for (Map.Entry<Path, Path> file : files.entrySet()) {
+            Files.move(
+                    file.getKey(),
+                    file.getValue(),
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
     }
 
     /** Whether {@link #commit} would remove a former backup. */
@@ -217,6 +236,7 @@ public final class BackupWriter implements AutoCloseable {
 
     /** Makes this the backup that the directory holds, and removes what belongs to the former one only. */
     public void commit() throws IOException {
+        save();
         line(BackupDirectory.OWN_SUM + HexFormat.of().formatHex(ownSum.digest()));
         line(BackupDirectory.END);
         sums.close();
@@ -248,9 +268,7 @@ public final class BackupWriter implements AutoCloseable {
 
     private static void syncFolders(Path blobs) throws IOException {
         if (Files.exists(blobs)) {
-            for (Path folder : DurableFiles.entries(blobs, BLOB_FOLDERS)) {
-                DurableFiles.sync(folder);
-            }
+            DurableFiles.syncAll(DurableFiles.entries(blobs, BLOB_FOLDERS));
             DurableFiles.sync(blobs);
         }
     }
@@ -315,8 +333,9 @@ public final class BackupWriter implements AutoCloseable {
     /** Ends without a commit: what was written of blobs serves the next attempt. */
     @Override
     public void close() throws IOException {
-        try (lock) {
-            sums.close();
+        try (lock;
+                sums) {
+            save();
         }
     }
 }

@@ -132,9 +132,7 @@ final class MaildirTarget implements MailTarget {
             return;
         }
         flags.write(folder); // Before any name has a letter that stands for a new keyword.
-        for (Path file : unsaved.keySet()) {
-            DurableFiles.sync(file);
-        }
+        DurableFiles.syncAll(unsaved.keySet());
         for (Map.Entry<Path, Path> file : unsaved.entrySet()) {
             Files.move(file.getKey(), file.getValue());
         }

@@ -107,9 +107,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
         AppliedEntry stored = applier.lastApplied();
         Optional<TermIndex> snapshot = storage.latestAt();
         if (snapshot.isPresent() && snapshot.get().getIndex() > stored.index()) {
-            Path directory = storage.path(snapshot.get());
-            storage.dropChecksums(directory);
-            if (!applier.install(directory)) {
+            if (!applier.install(storage.path(snapshot.get()))) {
                 throw diverges("its snapshot lacks entry " + stored.index() + " of term " + stored.term());
             }
             stored = applier.lastApplied();

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -27,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointStorage implements StateMachineStorage {
     /** Name of a snapshot: term, index. */
     private static final Pattern NAME = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
-
-    private static final String MD5 = ".md5";
 
     private volatile @Nullable Path directory;
     private volatile @Nullable SnapshotInfo latest;
@@ -71,15 +68,6 @@ public final class CheckpointStorage implements StateMachineStorage {
         Files.move(scratch, target);
         DurableFiles.syncParent(target); // Ratis purges the log behind it.
         reload();
-    }
-
-    /** Removes the checksums that Ratis leaves beside installed files. */
-    void dropChecksums(Path snapshot) throws IOException {
-        try (Stream<Path> files = Files.walk(snapshot)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(MD5)).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 
     @Override
@@ -150,12 +138,8 @@ public final class CheckpointStorage implements StateMachineStorage {
     }
 
     private static List<FileInfo> files(Path snapshot) throws IOException {
-        try (Stream<Path> files = Files.walk(snapshot)) {
-            return files.filter(entry -> !Files.isDirectory(entry))
-                    .filter(path -> !path.toString().endsWith(MD5))
-                    .sorted()
-                    .map(path -> new FileInfo(path, null))
-                    .toList();
-        }
+        return DurableFiles.entries(snapshot).stream()
+                .map(path -> new FileInfo(path, null))
+                .toList();
     }
 }

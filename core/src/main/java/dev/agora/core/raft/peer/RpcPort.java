@@ -59,6 +59,7 @@ public final class RpcPort implements GrpcServices.Customizer {
                 .directExecutor()
                 .callExecutor(RpcPort::executor)
                 .fallbackHandlerRegistry(new Methods())
+                .intercept(new LateChunkReplies())
                 .intercept(guard)
                 .addTransportFilter(new DisconnectWatch());
     }

@@ -18,6 +18,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,8 +104,22 @@ final class FollowerRules {
                 truncate(log, end.getIndex());
                 // At their own index the log may have or get another entry, and Ratis would fail on the two.
                 chunk.getLastRaftConfigurationLogEntryProtoBuilder().setIndex(end.getIndex());
+                writeMembersRarely(division, chunk);
             }
             return division.getRaftServer().installSnapshot(chunk.build());
+        }
+    }
+
+    /**
+     * Ratis writes the members to disk behind each chunk that names them, so only the first and the last one do. Entries that are applied meanwhile may write older
+     * members, which a crash must not leave beside the snapshot: so they are written before the last chunk too.
+     */
+    private static void writeMembersRarely(RaftServer.Division division, InstallSnapshotRequestProto.Builder chunk) {
+        if (chunk.getSnapshotChunk().getDone()) {
+            ((RaftStorageImpl) division.getRaftStorage())
+                    .writeRaftConfiguration(chunk.getLastRaftConfigurationLogEntryProto());
+        } else if (chunk.getSnapshotChunk().getRequestIndex() > 0) {
+            chunk.clearLastRaftConfigurationLogEntryProto();
         }
     }
 

@@ -22,7 +22,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
-import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the whole files of a snapshot that a leader sends, so that a transfer which is broken off can resume, and removes the rest of such a transfer.
- * Ratis does neither. It writes each transfer to {@code snapshot-ID} in the group's folder {@code tmp}; a whole file gets a second name in
+ * Ratis does neither. Each transfer is written to {@code snapshot-ID} in the group's folder {@code tmp}; a whole file gets a second name in
  * {@code whole-NODE} there, with the leader's stamp. The stores of two nodes share no file, so each leader has its own folder. Safe for all threads. See docs/adr/0062.
  */
 public final class IncomingSnapshots {
@@ -61,7 +60,7 @@ public final class IncomingSnapshots {
     /** The latest offers. One that its leader has given up may be answered after the next. */
     private final Queue<Promise> promises = new ConcurrentLinkedQueue<>();
 
-    private @Nullable Promise current;
+    private @Nullable Transfer current;
     private volatile long usedNanos; // Set by the call that answers an offer too.
 
     /** Published to whoever asks for the progress. */
@@ -72,6 +71,9 @@ public final class IncomingSnapshots {
 
     /** An offer, the folder of its leader's whole files, and the files that this node has said to have. */
     private record Promise(SnapshotOffer offer, Path whole, List<String> names) {}
+
+    /** Once Ratis has refused a chunk, as of a snapshot that is not needed, it refuses the rest, and nothing more is written. */
+    private record Transfer(Promise promise, ChunkWriter writer, boolean isRefused) {}
 
     /** The ticker measures how long a transfer has been abandoned. */
     public IncomingSnapshots(Ticker ticker) {
@@ -108,7 +110,7 @@ public final class IncomingSnapshots {
     }
 
     /**
-     * Has Ratis take one chunk. Blocks.
+     * Writes one chunk, and has Ratis take note of it; after the last one Ratis installs the snapshot. Blocks.
      *
      * @throws IOException when the disk fails, or the transfer cannot become whole; the leader then begins another one
      */
@@ -133,44 +135,55 @@ public final class IncomingSnapshots {
             CheckedFunction<InstallSnapshotRequestProto, InstallSnapshotReplyProto, IOException> ratis)
             throws IOException {
         SnapshotChunkProto chunk = request.getSnapshotChunk();
-        Path target = folder.resolve("snapshot-" + chunk.getRequestId())
-                .resolve(CheckpointStorage.name(
-                        chunk.getTermIndex().getTerm(), chunk.getTermIndex().getIndex()));
+        String snapshot = CheckpointStorage.name(
+                chunk.getTermIndex().getTerm(), chunk.getTermIndex().getIndex());
         usedNanos = ticker.nanos();
         if (chunk.getRequestIndex() == 0) {
-            begin(chunk.getRequestId(), folder, target);
+            begin(
+                    chunk.getRequestId(),
+                    folder,
+                    folder.resolve("snapshot-" + chunk.getRequestId()).resolve(snapshot));
         }
-        Promise transfer = current;
-        if (transfer == null || !chunk.getRequestId().equals(transfer.offer.getTransfer())) {
+        Transfer transfer = current;
+        if (transfer == null || !chunk.getRequestId().equals(transfer.promise.offer.getTransfer())) {
             throw new IOException("the transfer " + chunk.getRequestId() + " of a snapshot is over");
         }
         // A chunk behind one that failed would stop the election timer of Ratis 3.3 for good.
         current = null;
         InstallSnapshotReplyProto reply;
         try {
-            reply = ratis.apply(request);
+            reply = ratis.apply(transfer.isRefused ? request : write(request, transfer));
         } catch (IOException | RuntimeException failed) {
             tell(failed, folder, chunk);
             throw failed;
         }
-        current = transfer;
         boolean isTaken = reply.getResult() == InstallSnapshotResult.SUCCESS;
+        current = isTaken ? transfer : new Transfer(transfer.promise, transfer.writer, true);
         if (isTaken) {
             count(chunk);
         }
         if (chunk.getDone()) {
             if (isTaken) {
-                syncInstalled(folder.resolveSibling("sm").resolve(target.getFileName()), chunk);
+                syncInstalled(folder.resolveSibling("sm").resolve(snapshot));
             }
             discard(folder);
-        } else if (isTaken) {
-            for (FileChunkProto part : chunk.getFileChunksList()) {
-                if (part.getDone()) {
-                    keep(target.resolve(Path.of(part.getFilename()).getFileName()), transfer);
-                }
-            }
         }
         return reply;
+    }
+
+    /** Returns the request without what was written. A file is on disk before it gets its second name, so a power failure leaves only whole ones under such names. */
+    private static InstallSnapshotRequestProto write(InstallSnapshotRequestProto request, Transfer transfer)
+            throws IOException {
+        SnapshotOffer offer = transfer.promise.offer;
+        for (Path file : transfer.writer.write(request.getSnapshotChunk())) {
+            String name = String.valueOf(file.getFileName());
+            if (offer.containsStamps(name)) {
+                Files.createLink(transfer.promise.whole.resolve(stamped(offer, name)), file);
+            }
+        }
+        InstallSnapshotRequestProto.Builder rest = request.toBuilder();
+        rest.getSnapshotChunkBuilder().clearFileChunks();
+        return rest.build();
     }
 
     /** In place of Ratis, which {@code logback.xml} silences: it would log a stack trace for each try while the disk is too small. */
@@ -239,7 +252,7 @@ public final class IncomingSnapshots {
             used.add(kept);
         }
         deleteAllBut(promised.whole, used);
-        current = promised;
+        current = new Transfer(promised, new ChunkWriter(target), false);
     }
 
     /** The present leader's folder, and the fullest of the others, whose node may lead again. So the best copy is never lost, and at most two take space. */
@@ -260,20 +273,8 @@ public final class IncomingSnapshots {
         return Set.copyOf(List.of(present, fullest));
     }
 
-    /** The file is on disk before it gets its second name, so a power failure leaves no file under that name that is not whole. */
-    private static void keep(Path file, Promise transfer) throws IOException {
-        String name = String.valueOf(file.getFileName());
-        DurableFiles.sync(file);
-        if (transfer.offer.containsStamps(name)) {
-            Files.createLink(transfer.whole.resolve(stamped(transfer.offer, name)), file);
-        }
-    }
-
-    /** Ratis has moved the snapshot into a new folder {@code sm}, and syncs nothing. The files of earlier chunks are on disk already. */
-    private static void syncInstalled(Path snapshot, SnapshotChunkProto last) throws IOException {
-        for (FileChunkProto part : last.getFileChunksList()) {
-            DurableFiles.sync(snapshot.resolve(Path.of(part.getFilename()).getFileName()));
-        }
+    /** Ratis has moved the snapshot into a new folder {@code sm}, and syncs nothing. Its files are on disk already. */
+    private static void syncInstalled(Path snapshot) throws IOException {
         DurableFiles.sync(snapshot);
         DurableFiles.syncParent(snapshot);
         DurableFiles.syncParent(Objects.requireNonNull(snapshot.getParent()));

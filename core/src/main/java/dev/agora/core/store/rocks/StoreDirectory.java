@@ -119,6 +119,7 @@ final class StoreDirectory implements AutoCloseable {
         try {
             copy(source, target);
             WalTracking.completeCopy(target);
+            DurableFiles.syncAll(DurableFiles.entries(target));
             DurableFiles.sync(target);
         } catch (IOException failed) {
             DurableFiles.deleteTree(target); // It may hold the space that lacked.
@@ -188,7 +189,6 @@ final class StoreDirectory implements AutoCloseable {
                 } else {
                     Files.copy(file, copy);
                 }
-                DurableFiles.sync(copy);
             }
         }
     }

@@ -54,6 +54,21 @@ final class BackupWriterTest {
     }
 
     @Test
+    void namesFilesOnlyOnceTheyAreSyncedTogether() throws IOException {
+        try (BackupWriter writer = begin()) {
+            for (int number = 0; number <= BackupWriter.MOST_UNSAVED; number++) {
+                assertThat(Files.exists(home.resolve("state-1/table0"))).isEqualTo(number == BackupWriter.MOST_UNSAVED);
+                writer.write(new BackupWriter.Offer("store/table" + number, 1, 0), output -> output.write(0));
+            }
+        }
+
+        assertThat(home.resolve("state-1").toFile().list())
+                .as("also the last one, for the next attempt")
+                .hasSize(BackupWriter.MOST_UNSAVED + 1)
+                .allMatch(name -> name.startsWith("table"));
+    }
+
+    @Test
     void removesNothingThatALabelNames(@TempDir Path etc) throws IOException {
         Path passwd = Files.createFile(etc.resolve("passwd"));
         backUp("one");

@@ -8,11 +8,11 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.wireformat.raft.SnapshotOffer;
 import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -24,7 +24,6 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,10 +32,11 @@ import org.junit.jupiter.api.io.TempDir;
 class IncomingSnapshotsTest {
     private static final int LEADER = 7;
     private static final String STAMP = "4-1000";
-    private static final String ROWS = "rows";
+    private static final byte[] ROWS = new byte[(int) ChunkWriter.UNSYNCED_BYTES];
 
     private final AtomicLong nanos = new AtomicLong();
     private final IncomingSnapshots incoming = new IncomingSnapshots(nanos::get);
+    private final List<FileChunkProto> partsForRatis = new CopyOnWriteArrayList<>();
 
     @TempDir
     private Path home = Path.of("");
@@ -63,24 +63,41 @@ class IncomingSnapshotsTest {
         return folder().resolve("snapshot-" + transfer).resolve("snapshot.0_0").resolve(name);
     }
 
-    /** Sends a file in one chunk, and writes it where Ratis would. */
+    /** A large file in one chunk. */
+    private static SnapshotChunkProto.Builder chunk(String transfer, int index, String name) {
+        return SnapshotChunkProto.newBuilder()
+                .setRequestId(transfer)
+                .setRequestIndex(index)
+                .setTotalSize(4L * ROWS.length)
+                .addFileChunks(ChunkWriterTest.whole(name, ROWS));
+    }
+
     private void send(String transfer, int index, String name) throws IOException {
-        InstallSnapshotRequestProto request = InstallSnapshotRequestProto.newBuilder()
-                .setSnapshotChunk(SnapshotChunkProto.newBuilder()
-                        .setRequestId(transfer)
-                        .setRequestIndex(index)
-                        .setTotalSize(4 << 20)
-                        .addFileChunks(FileChunkProto.newBuilder()
-                                .setFilename("sm/snapshot.0_0/" + name)
-                                .setData(ByteString.copyFrom(new byte[1 << 20]))
-                                .setDone(true)))
-                .build();
-        incoming.take(folder(), request, _ -> {
-            Files.writeString(received(transfer, name), ROWS);
-            return InstallSnapshotReplyProto.newBuilder()
-                    .setResult(InstallSnapshotResult.SUCCESS)
-                    .build();
+        send(chunk(transfer, index, name), InstallSnapshotResult.SUCCESS);
+    }
+
+    private void send(SnapshotChunkProto.Builder chunk, InstallSnapshotResult ofRatis) throws IOException {
+        InstallSnapshotRequestProto request =
+                InstallSnapshotRequestProto.newBuilder().setSnapshotChunk(chunk).build();
+        incoming.take(folder(), request, passed -> {
+            partsForRatis.addAll(passed.getSnapshotChunk().getFileChunksList());
+            return InstallSnapshotReplyProto.newBuilder().setResult(ofRatis).build();
         });
+    }
+
+    @Test
+    void leavesNoFileToRatisWhichWouldSyncEach() {
+        assertThat(received("first", "a.sst")).hasBinaryContent(ROWS);
+        assertThat(partsForRatis).isEmpty();
+    }
+
+    @Test
+    void writesNoMoreOfASnapshotThatIsNotNeeded() throws IOException {
+        send(chunk("first", 1, "b.sst"), InstallSnapshotResult.ALREADY_INSTALLED);
+
+        send(chunk("first", 2, "c.sst"), InstallSnapshotResult.ALREADY_INSTALLED);
+
+        assertThat(received("first", "c.sst")).doesNotExist();
     }
 
     @Test
@@ -89,7 +106,7 @@ class IncomingSnapshotsTest {
 
         send("second", 0, "b.sst");
 
-        assertThat(received("second", "a.sst")).hasContent(ROWS);
+        assertThat(received("second", "a.sst")).hasBinaryContent(ROWS);
         assertThat(folder().resolve("snapshot-first")).doesNotExist();
     }
 
@@ -125,7 +142,7 @@ class IncomingSnapshotsTest {
 
         send("third", 0, "b.sst");
 
-        assertThat(received("third", "a.sst")).hasContent(ROWS);
+        assertThat(received("third", "a.sst")).hasBinaryContent(ROWS);
     }
 
     @Test
@@ -191,7 +208,7 @@ class IncomingSnapshotsTest {
 
     @Test
     void endsATransferWithItsFirstChunkThatFails() {
-        assertThatIOException().isThrownBy(() -> send("first", 1, "absent/b.sst"));
+        assertThatIOException().isThrownBy(() -> send("first", 1, "a.sst"));
 
         assertThatIOException().isThrownBy(() -> send("first", 2, "c.sst")).withMessageContaining("is over");
     }
