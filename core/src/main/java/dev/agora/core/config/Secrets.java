@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ public final class Secrets {
     /** What is printed in place of a secret. */
     public static final String HIDDEN = EffectiveSetting.HIDDEN;
 
-    private static final Pattern MACRO = Pattern.compile("%\\{(env|file):(.+)}%");
+    private static final Pattern MACRO = Pattern.compile("%\\{((?:env|file):.+)}%");
 
     /** Up to the last {@code @}, since people leave the {@code /} and {@code @} of a password unescaped. */
     private static final Pattern USER_INFO = Pattern.compile("://\\S*@");
@@ -51,26 +52,28 @@ public final class Secrets {
 
     /** Whether the text refers to a value kept elsewhere. */
     public static boolean isReference(String text) {
-        return text.startsWith("env:")
-                || text.startsWith("file:")
-                || MACRO.matcher(text).matches();
+        return variable(text).isPresent() || target("file:", text).isPresent();
     }
 
     /** The value itself: {@code env:NAME}, {@code file:PATH} and <code>%{env:NAME}%</code> are followed. */
     public String resolve(String text) throws UnresolvedException {
-        Matcher macro = MACRO.matcher(text);
-        if (macro.matches()) {
-            return follow(macro.group(1), macro.group(2));
+        Optional<String> variable = variable(text);
+        if (variable.isPresent()) {
+            return fromEnvironment(variable.get());
         }
-        if (isReference(text)) {
-            int colon = text.indexOf(':');
-            return follow(text.substring(0, colon), text.substring(colon + 1));
-        }
-        return text;
+        Optional<String> file = target("file:", text);
+        return file.isPresent() ? fromFile(file.get()) : text;
     }
 
-    private String follow(String kind, String name) throws UnresolvedException {
-        return kind.equals("env") ? fromEnvironment(name) : fromFile(name);
+    /** The environment variable that the text refers to, if it does. */
+    public static Optional<String> variable(String text) {
+        return target("env:", text);
+    }
+
+    private static Optional<String> target(String kind, String text) {
+        Matcher macro = MACRO.matcher(text);
+        String bare = macro.matches() ? macro.group(1) : text;
+        return bare.startsWith(kind) ? Optional.of(bare.substring(kind.length())) : Optional.empty();
     }
 
     private String fromEnvironment(String name) throws UnresolvedException {

@@ -38,6 +38,28 @@ class MainTest extends OnCommandLine {
                 .contains("name one of add, list, remove; 'agora account app-password --help' shows how");
     }
 
+    @ParameterizedTest
+    @CsvSource({"config check", "config show", "config dns example.org --host=mail.example.org"})
+    void warnsThatItTellsOfTheDefaults(String command) {
+        assertThat(run((command + " --jmap.port=443").split(" "))).isEqualTo(ExitCode.OK);
+        assertThat(err.toString(StandardCharsets.UTF_8)).doesNotContain("no setting is given");
+
+        assertThat(run(command.split(" "))).isEqualTo(ExitCode.OK);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("no setting is given", "--config");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AGORA_KEY, env:%s", "AGORA_CLUSTER_KEYS, %%{env:%s}%%", "AGORA_COORDINATOR_KEY, env:%s"})
+    void takesAVariableThatASettingRefersToForNoSetting(String variable, String reference) throws IOException {
+        variables = Map.of(variable, "a key that is long enough to pass");
+        Files.writeString(directory.resolve("a.toml"), "cluster.key = '" + reference.formatted(variable) + "'");
+
+        assertThat(run("--config=a.toml")).isEqualTo(ExitCode.OK);
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).doesNotContain(variable);
+        assertThat(started.getFirst().coordinator().fields()).isEmpty();
+    }
+
     @Test
     void saysInWordsThatAFileIsMissing() {
         String missing = directory.resolve("missing.pem").toString();

@@ -89,7 +89,7 @@ final class ConfigCommand extends CommandGroup {
 
         @Override
         public void run() {
-            AgoraConfig config = Settings.load(settings, environment());
+            AgoraConfig config = Settings.loadToShow(settings, environment());
             TextTable table = new TextTable("KEY", "VALUE", "FROM");
             ArrayNode array = JsonNodeFactory.instance.arrayNode();
             for (EffectiveSetting setting :

@@ -40,7 +40,7 @@ final class DnsCommand extends Subcommand implements Runnable {
 
     @Override
     public void run() {
-        AgoraConfig config = Settings.load(settings, environment());
+        AgoraConfig config = Settings.loadToShow(settings, environment());
         int jmap = config.jmap()
                 .url()
                 .map(url -> url.getPort() < 0 ? HTTPS_PORT : url.getPort())

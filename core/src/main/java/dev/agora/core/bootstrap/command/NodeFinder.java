@@ -6,16 +6,22 @@ import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Settings;
 import dev.agora.core.config.load.ConfigLoader;
+import dev.agora.core.config.load.ConfigLoader.DataPath;
+import dev.agora.core.raft.directory.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the data directory of the running node that a command is meant for. */
+/** Finds the data directory of the running node that a command is meant for. Confined to the command. */
 final class NodeFinder {
     private static final String BELOW = "data";
+    private static final String DATA_PATH = "AGORA_DATA_PATH";
 
     /** What Java calls a user without an entry in /etc/passwd, as in a container. */
     private static final String NAMELESS = "?";
@@ -26,47 +32,117 @@ final class NodeFinder {
     /** The service of the package reads this file, and names its directory on the command line. */
     private static final Path SETTINGS_OF_THE_SYSTEM = Path.of("/etc/agora/agora.toml");
 
-    private NodeFinder() {}
+    private final Environment environment;
+    private final Path below;
+    private final Path ofTheSystem;
 
-    /** The one that runs with a file of settings; it may have secrets that only that node can read. @throws CommandFailure when the file cannot be read */
-    static Path ofSettings(String file, Environment environment) {
-        Path named = ConfigLoader.dataPath(file, environment.variables(), environment.workingDirectory())
-                .orElseGet(() ->
-                        Settings.load(List.of("--config=" + file), environment).dataPath());
-        boolean isOfTheSystem =
-                environment.workingDirectory().resolve(file).normalize().equals(SETTINGS_OF_THE_SYSTEM);
-        return isOfTheSystem && !Files.isDirectory(named) ? OF_THE_SYSTEM : named;
+    NodeFinder(Environment environment) {
+        this(environment, OF_THE_SYSTEM);
     }
 
-    /** The one named, else the only one that runs below {@code ./data}, else the system's. @throws CommandFailure when there is none or several */
-    static Path find(String named, Path workingDirectory) {
-        if (!named.isEmpty()) {
-            return workingDirectory.resolve(named).toAbsolutePath().normalize();
+    NodeFinder(Environment environment, Path ofTheSystem) {
+        this.environment = environment;
+        this.below = environment.workingDirectory().resolve(BELOW);
+        this.ofTheSystem = ofTheSystem;
+    }
+
+    /**
+     * The directory that an option or a variable names, else the only one that runs below {@code ./data}, else the system's.
+     *
+     * @param dataPath the option {@code --data.path}, or empty
+     * @param config the option {@code --config}, or empty
+     * @throws CommandFailure when there is none, or it is not clear which one is meant
+     */
+    Path find(String dataPath, String config) {
+        String file = config.isEmpty() ? environment.variables().getOrDefault("AGORA_CONFIG", "") : config;
+        if (dataPath.isEmpty() && !file.isEmpty()) {
+            return ofSettings(file);
         }
-        List<Path> running = running(workingDirectory.resolve(BELOW));
-        if (running.isEmpty() && Files.isDirectory(OF_THE_SYSTEM)) {
-            return OF_THE_SYSTEM;
+        String named = dataPath.isEmpty() ? environment.variables().getOrDefault(DATA_PATH, "") : dataPath;
+        return named.isEmpty() ? unnamed() : absolute(named);
+    }
+
+    /** Reads no other setting: the file may name secrets that only the node can read. */
+    private Path ofSettings(String file) {
+        Path cwd = environment.workingDirectory();
+        DataPath named = ConfigLoader.dataPath(file, environment.variables(), cwd)
+                .orElseGet(() -> new DataPath(
+                        Settings.load(List.of("--config=" + file), environment).dataPath(), true));
+        Path path = named.path();
+        if (absolute(file).equals(SETTINGS_OF_THE_SYSTEM) && !Files.isDirectory(path)) {
+            return ofTheSystem;
         }
-        if (running.isEmpty()) {
+        if (environment.variables().containsKey(DATA_PATH)) {
+            requireOne(file, path);
+        } else if (named.isRelative()) {
+            requireOwn(path);
+        }
+        return path;
+    }
+
+    /** The variable wins over the file, as it does for a node. But it may have been set for another node than the file's. */
+    private void requireOne(String file, Path ofVariable) {
+        Optional<Path> other = ConfigLoader.dataPath(file, Map.of(), environment.workingDirectory())
+                .map(DataPath::path)
+                .filter(path -> !path.equals(ofVariable) && hasNode(path));
+        if (other.isPresent()) {
             throw new CommandFailure(
-                    "no node runs below ./" + BELOW + "; start one, or name its directory by --data.path");
+                    file + " names the node in " + other.get() + ", and " + DATA_PATH + " the one in " + ofVariable
+                            + "; choose one by --data.path",
+                    ExitCode.USAGE);
+        }
+    }
+
+    private Path unnamed() {
+        List<Path> folders = folders();
+        List<Path> running = folders.stream().filter(AdminClient::isRunning).toList();
+        if (running.isEmpty()) {
+            return ofTheSystem(folders);
         }
         if (running.size() > 1) {
             String choices = String.join(
                     "\n  --data.path=",
                     running.stream()
-                            .map(path -> workingDirectory.relativize(path).toString())
+                            .map(path -> environment
+                                    .workingDirectory()
+                                    .relativize(path)
+                                    .toString())
                             .toList());
             throw new CommandFailure(
                     "several nodes run below ./" + BELOW + "; choose one by\n  --data.path=" + choices, ExitCode.USAGE);
         }
-        requireOwn(workingDirectory.resolve(BELOW));
         requireOwn(running.getFirst());
         return running.getFirst();
     }
 
-    /** Anybody can listen in {@code /tmp/data}, and would be given passwords, keys and mail. */
-    private static void requireOwn(Path found) {
+    /** A command for a node that has stopped must not reach another cluster. */
+    private Path ofTheSystem(List<Path> folders) {
+        if (!Files.isDirectory(ofTheSystem)) {
+            throw new CommandFailure(
+                    "no node runs below ./" + BELOW + "; start one, or name its directory by --data.path");
+        }
+        Optional<Path> stopped = folders.stream().filter(NodeFinder::hasNode).findFirst();
+        if (stopped.isPresent()) {
+            throw new CommandFailure("the node in " + stopped.get()
+                    + " does not run; start it, or name the system's by --data.path=" + ofTheSystem);
+        }
+        return ofTheSystem;
+    }
+
+    private Path absolute(String name) {
+        return environment.workingDirectory().resolve(name).toAbsolutePath().normalize();
+    }
+
+    private static boolean hasNode(Path folder) {
+        return Files.exists(folder.resolve(DataDirectory.IDENTITY));
+    }
+
+    /** Anybody can listen in {@code /tmp/data}, and would be given passwords, keys and mail. So each folder on the way from the working directory counts. */
+    private void requireOwn(Path found) {
+        if (environment.workingDirectory().startsWith(found)) {
+            return;
+        }
+        Optional.ofNullable(found.getParent()).ifPresent(this::requireOwn);
         String user = System.getProperty("user.name", NAMELESS);
         try {
             String owner = Files.getOwner(found, LinkOption.NOFOLLOW_LINKS).getName();
@@ -76,27 +152,29 @@ final class NodeFinder {
                                 + "; name the directory of the node that you mean by --data.path",
                         ExitCode.USAGE);
             }
+        } catch (NoSuchFileException absent) {
+            throw new CommandFailure("no node runs here, for there is no " + found
+                    + "; start one, or name its directory by --data.path");
         } catch (IOException unknown) {
-            throw unreadable(unknown);
+            throw unreadable(found, unknown);
         }
     }
 
-    private static CommandFailure unreadable(IOException cause) {
-        return new CommandFailure(
-                "./" + BELOW + " cannot be read (" + cause + "); name the node's directory by --data.path");
+    private static CommandFailure unreadable(Path folder, IOException cause) {
+        return new CommandFailure(folder + " cannot be read (" + cause + "); name the node's directory by --data.path");
     }
 
-    private static List<Path> running(Path below) {
+    /** {@code ./data} and the folders in it. */
+    private List<Path> folders() {
         if (!Files.isDirectory(below)) {
             return List.of();
         }
         try (Stream<Path> children = Files.list(below)) {
             return Stream.concat(Stream.of(below), children.sorted())
                     .filter(Files::isDirectory)
-                    .filter(AdminClient::isRunning)
                     .toList();
         } catch (IOException failed) {
-            throw unreadable(failed);
+            throw unreadable(below, failed);
         }
     }
 }

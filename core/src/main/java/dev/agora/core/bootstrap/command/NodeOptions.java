@@ -8,7 +8,6 @@ import dev.agora.core.admin.AdminClient;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -152,13 +151,7 @@ class NodeOptions {
     }
 
     private Path path() {
-        Environment environment = AgoraCommand.of(spec).environment();
-        String file = config.isEmpty() ? environment.variables().getOrDefault("AGORA_CONFIG", "") : config;
-        if (dataPath.isEmpty() && !file.isEmpty()) {
-            return NodeFinder.ofSettings(file, environment);
-        }
-        String named = dataPath.isEmpty() ? environment.variables().getOrDefault("AGORA_DATA_PATH", "") : dataPath;
-        return NodeFinder.find(named, environment.workingDirectory());
+        return new NodeFinder(AgoraCommand.of(spec).environment()).find(dataPath, config);
     }
 
     static ObjectNode noArguments() {

@@ -1,6 +1,7 @@
 package dev.agora.core.bootstrap.terminal;
 
 import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.config.Origin;
 import dev.agora.core.config.load.ConfigLoader;
 import dev.agora.core.config.load.ConfigProblem;
 import dev.agora.core.config.load.CoordinatorRules;
@@ -19,7 +20,12 @@ public final class Settings {
         return load(arguments, environment, CoordinatorCheck.ofPlugins());
     }
 
-    /** The same with other rules for the coordinator. @throws CommandFailure with all problems */
+    /** The same for a command that prints what follows from the settings; it also warns when none is given. */
+    public static AgoraConfig loadToShow(List<String> arguments, Environment environment) {
+        return require(readToShow(arguments, environment), environment);
+    }
+
+    /** Loads with other rules for the coordinator. @throws CommandFailure with all problems */
     public static AgoraConfig load(List<String> arguments, Environment environment, CoordinatorRules coordinatorRules) {
         return require(read(arguments, environment, coordinatorRules), environment);
     }
@@ -42,7 +48,7 @@ public final class Settings {
 
     /** What a start would find in these arguments, and in the files and directories that they name; prints nothing. */
     public static LoadResult check(List<String> arguments, Environment environment) {
-        LoadResult result = read(arguments, environment, CoordinatorCheck.ofPlugins());
+        LoadResult result = readToShow(arguments, environment);
         if (!(result instanceof LoadResult.Loaded(AgoraConfig config, List<ConfigProblem> warnings))) {
             return result;
         }
@@ -52,6 +58,20 @@ public final class Settings {
         List<ConfigProblem> doubts = Stream.concat(warnings.stream(), CoordinatorCheck.ofPlugins().faults().stream())
                 .toList();
         return problems.isEmpty() ? new LoadResult.Loaded(config, doubts) : new LoadResult.Problems(problems, doubts);
+    }
+
+    /** Other commands find a running node by themselves, so an operator may expect these to find its file. */
+    private static LoadResult readToShow(List<String> arguments, Environment environment) {
+        LoadResult result = read(arguments, environment, CoordinatorCheck.ofPlugins());
+        if (result instanceof LoadResult.Loaded(AgoraConfig config, List<ConfigProblem> warnings)
+                && config.effective().stream()
+                        .allMatch(setting -> setting.origin().equals(Origin.DEFAULT))) {
+            ConfigProblem hint = ConfigProblem.general(
+                    "no setting is given, so all have their defaults; a node's file is read only when --config or AGORA_CONFIG names it");
+            return new LoadResult.Loaded(
+                    config, Stream.concat(warnings.stream(), Stream.of(hint)).toList());
+        }
+        return result;
     }
 
     private static LoadResult read(List<String> arguments, Environment environment, CoordinatorRules coordinatorRules) {

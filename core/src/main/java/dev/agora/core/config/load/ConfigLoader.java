@@ -33,7 +33,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,13 +69,18 @@ public final class ConfigLoader {
         return new ConfigLoader(env, cwd, coordinatorRules).result(args, env);
     }
 
+    /** A data directory, and whether it depends on the working directory, as the default does. */
+    public record DataPath(Path path, boolean isRelative) {}
+
     /** The data directory that a file and the environment name, whatever is wrong with other values; empty when the file cannot be read. */
-    public static Optional<Path> dataPath(String file, Map<String, String> env, Path cwd) {
+    public static Optional<DataPath> dataPath(String file, Map<String, String> env, Path cwd) {
         ConfigLoader loader = new ConfigLoader(env, cwd, _ -> List.of());
         Values values = new Values(loader.read(List.of("--config=" + file), env).merged(), loader.secrets, cwd);
         boolean isClear = loader.problems.isEmpty()
                 && values.wasSet("data.path") == values.path("data.path").isPresent();
-        return isClear ? Optional.of(new Relations(values).dataPath(cwd)) : Optional.empty();
+        boolean isRelative =
+                !Path.of(values.find("data.path", String.class).orElse("")).isAbsolute();
+        return isClear ? Optional.of(new DataPath(new Relations(values).dataPath(cwd), isRelative)) : Optional.empty();
     }
 
     private Merge read(List<String> args, Map<String, String> env) {
@@ -83,7 +90,10 @@ public final class ConfigLoader {
         Merge merge = new Merge();
         file.map(name -> FileSource.read(workingDirectory.resolve(name), name))
                 .ifPresent(reading -> take(reading, merge));
-        take(EnvironmentSource.read(env), merge);
+        Set<String> referredTo = Stream.concat(merge.merged().values().stream(), commandLine.settings.stream())
+                .flatMap(setting -> Secrets.variable(setting.value()).stream())
+                .collect(Collectors.toSet());
+        take(EnvironmentSource.read(env, referredTo), merge);
         take(commandLine, merge);
         problems.addAll(merge.problems());
         return merge;

@@ -27,14 +27,16 @@ final class EnvironmentSource {
 
     private EnvironmentSource() {}
 
-    static SourceReading read(Map<String, String> environment) {
+    /** @param referredTo variables that hold the values of other settings, and so need not be settings themselves */
+    static SourceReading read(Map<String, String> environment, Set<String> referredTo) {
         Map<String, String> known = new HashMap<>();
         ConfigKeys.names().forEach(name -> known.put(ConfigKey.environmentName(name), name));
         SourceReading reading = new SourceReading();
         new TreeMap<>(environment).forEach((variable, value) -> {
             if (!variable.startsWith(PREFIX)
                     || variable.startsWith(HIDDEN_ARGUMENT)
-                    || NOT_SETTINGS.contains(variable)) {
+                    || NOT_SETTINGS.contains(variable)
+                    || (referredTo.contains(variable) && !known.containsKey(variable))) {
                 return;
             }
             Origin origin = new Origin(Origin.Source.ENVIRONMENT, variable, 0);

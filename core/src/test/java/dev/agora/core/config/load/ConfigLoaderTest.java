@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -171,7 +172,7 @@ class ConfigLoaderTest {
 
     private Values values(Map<String, String> environment, String... arguments) {
         Merge merge = new Merge();
-        merge.add(EnvironmentSource.read(environment));
+        merge.add(EnvironmentSource.read(environment, Set.of()));
         merge.add(CommandLineSource.read(List.of(arguments)));
         return new Values(merge.merged(), new Secrets(environment, directory), directory);
     }
