@@ -59,6 +59,17 @@ class LauncherIT {
                 .isNotBlank();
     }
 
+    @Test
+    void keepsWarningsOfTheJvmOutOfAKey(@TempDir Path folder) throws Exception {
+        Path key = folder.resolve("key");
+        // The JVM warns that nothing logs under these tags.
+        String command = "AGORA_JAVA_OPTIONS=-Xlog:gc+tlab+jni \"$0\" cluster key generate > \"$1\"";
+
+        Tool.run("sh", "-c", command, Archive.home().resolve("bin/agora").toString(), key.toString());
+
+        assertThat(Files.readAllLines(key)).singleElement().asString().doesNotContain("warning");
+    }
+
     private static Path copyScripts(Path home) throws IOException {
         Path bin = Files.createDirectories(home.resolve("bin"));
         for (String script : List.of("agora", "find-java")) {

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class PasswordInput {
     private static final int MAX_BYTES = 1024;
 
+    /** What Java reads in place of octets that are no UTF-8. */
+    private static final char UNREADABLE = '\uFFFD';
+
     private PasswordInput() {}
 
     /** The first line of the standard input, or what is typed at the terminal. @throws CommandFailure when there is none */
@@ -51,6 +54,12 @@ public final class PasswordInput {
         if (first == null || second == null || !Arrays.equals(first, second)) {
             throw new CommandFailure("the two passwords differ", ExitCode.USAGE);
         }
-        return new String(first);
+        String password = new String(first);
+        if (password.indexOf(UNREADABLE) >= 0) {
+            throw new CommandFailure(
+                    "the terminal does not send UTF-8, so the password would be stored garbled; set it to UTF-8, or use --password-stdin",
+                    ExitCode.USAGE);
+        }
+        return password;
     }
 }
