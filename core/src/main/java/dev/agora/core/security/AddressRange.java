@@ -15,6 +15,9 @@ public record AddressRange(InetAddress first, int prefix) {
     private static final int IPV6_SITE_BITS = 64;
     private static final int IPV4_BYTES = 4;
 
+    /** Holds both prefixes behind which a translator puts the addresses of IPv4 (RFC 6052 §2.1, RFC 8215). */
+    private static final AddressRange TRANSLATED = parse("64:ff9b::/47");
+
     /** Checks the range and clears the bits after the prefix. */
     public AddressRange {
         if (prefix < 0 || prefix > bits(first)) {
@@ -31,7 +34,9 @@ public record AddressRange(InetAddress first, int prefix) {
 
     /** Whom one client can be: its address, with IPv6 the /64 that a client has all of. */
     public static AddressRange ofClient(InetAddress address) {
-        return address.getAddress().length == IPV4_BYTES ? of(address) : new AddressRange(address, IPV6_SITE_BITS);
+        return address.getAddress().length == IPV4_BYTES || TRANSLATED.contains(address)
+                ? of(address)
+                : new AddressRange(address, IPV6_SITE_BITS);
     }
 
     /** Reads an address or a range such as {@code 10.0.0.0/8}. @throws IllegalArgumentException with the text and what is allowed */

@@ -62,6 +62,14 @@ class AddressRangeTest {
     }
 
     @Test
+    void tellsClientsApartThatComeThroughATranslator() {
+        assertThat(AddressRange.ofClient(address("64:ff9b::192.0.2.7")).prefix())
+                .isEqualTo(128);
+        assertThat(AddressRange.ofClient(address("64:ff9b:1:a::192.0.2.7")).prefix())
+                .isEqualTo(128);
+    }
+
+    @Test
     void overlapsWhatItHoldsAndWhatHoldsIt() {
         AddressRange wide = AddressRange.parse("10.0.0.0/8");
         AddressRange narrow = AddressRange.parse("10.1.0.0/16");
