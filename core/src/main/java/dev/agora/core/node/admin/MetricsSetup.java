@@ -13,7 +13,6 @@ import dev.agora.core.role.TaskName;
 import dev.agora.core.runtime.Closing;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -33,7 +32,7 @@ final class MetricsSetup {
                         replication.membership()::view,
                         replication.membership()::counters,
                         replication.raft()::status,
-                        () -> totals(replication)),
+                        () -> replication.glance(ClusterTotals::last).flatMap(totals -> totals)),
                 bus(parts.status().bus()));
         NodeMetrics metrics = closing.add("metrics", NodeMetrics.start(sources));
         config.metrics()
@@ -42,13 +41,6 @@ final class MetricsSetup {
                         .addLocal(TaskName.METRICS_PUSH)
                         .ifPresent(task -> metrics.push(collector, replication.node(), task)));
         return metrics;
-    }
-
-    /** A front end has none: its store may be that of a former replica, and a scrape must not wait for another node. */
-    private static Optional<ClusterTotals> totals(Replication replication) {
-        return replication.rows().remote().isPresent()
-                ? Optional.empty()
-                : replication.store().read(ClusterTotals::last);
     }
 
     private static Map<String, Boolean> checks(Supplier<List<HealthCheck>> health) {

@@ -32,6 +32,8 @@ public final class Deliveries implements DeliveryService {
         REPEATED,
         /** Nothing, and the MTA is told why. */
         REFUSED,
+        /** Nothing: the address is nobody's. */
+        NO_SUCH_USER,
         /** Nothing now: the MTA tries again. */
         UNAVAILABLE,
         /** Nobody knows: the MTA tries again, and a repeat is stored once. */
@@ -63,12 +65,21 @@ public final class Deliveries implements DeliveryService {
 
     @Override
     public Resolution resolve(String address) {
-        return delivery.resolve(address);
+        Resolution resolution = delivery.resolve(address);
+        switch (resolution) {
+            case Resolution.Found _ -> {} // It is counted with its message.
+            case Resolution.NoSuchUser _ -> counter(Outcome.NO_SUCH_USER).increment();
+            case Resolution.Unavailable _ -> counter(Outcome.UNAVAILABLE).increment();
+        }
+        return resolution;
     }
 
+    /** LMTP asks once for each message, before it knows the recipients; so a refusal counts as one. */
     @Override
     public Optional<String> noSpace() {
-        return delivery.noSpace();
+        Optional<String> refusal = delivery.noSpace();
+        refusal.ifPresent(_ -> counter(Outcome.REFUSED).increment());
+        return refusal;
     }
 
     @Override

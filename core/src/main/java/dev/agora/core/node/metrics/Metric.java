@@ -13,7 +13,7 @@ enum Metric {
             Kind.COUNTER,
             "recipients",
             "outcome",
-            "Messages that an MTA gave to this node, one for each recipient, by what became of them."),
+            "Messages that an MTA offered to this node, one for each recipient, by what became of them. One that full disks refuse at once counts once."),
     DELIVERY_TIME(
             "agora_delivery_seconds",
             Kind.HISTOGRAM,

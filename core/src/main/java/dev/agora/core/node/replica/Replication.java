@@ -6,9 +6,13 @@ import dev.agora.core.membership.GossipMembership;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.raft.RaftNode;
+import dev.agora.core.raft.readiness.Hindrance;
+import dev.agora.core.runtime.UnavailableException;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.rocks.RocksStore;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The parts of a node that replication depends on. */
 public record Replication(
@@ -23,6 +27,21 @@ public record Replication(
     /** What is read here: on a front end another node's replica. */
     public Store served() {
         return rows.store();
+    }
+
+    /**
+     * Reads for health checks and metrics, which must not wait. Empty on a front end, whose rows are another node's, while the disk
+     * stalls, and when the store cannot be read: other checks tell of those.
+     */
+    public <T> Optional<T> glance(Function<MailReads, T> read) {
+        if (rows.remote().isPresent() || raft.readiness().now().has(Hindrance.Kind.STALLED)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(store.read(read));
+        } catch (UnavailableException toldByOtherChecks) {
+            return Optional.empty();
+        }
     }
 
     /** Seals what is stored. */

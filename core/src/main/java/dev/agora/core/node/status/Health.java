@@ -11,7 +11,6 @@ import dev.agora.core.raft.RaftNode;
 import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.core.role.Roles;
-import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.blob.Blobs;
@@ -91,20 +90,9 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 bus::peerFault,
                 raft::otherCluster,
                 replication.membership()::otherKeys,
-                () -> isRestoring(replication),
+                () -> replication.glance(MailReads::isRestoring).orElse(false),
                 roles::warnings);
         return new Health(signs, replication.clock());
-    }
-
-    /** Front ends leave it to the replicas to say so. A disk that stalls is not read. */
-    private static boolean isRestoring(Replication replication) {
-        try {
-            return replication.rows().remote().isEmpty()
-                    && !replication.raft().readiness().now().has(Hindrance.Kind.STALLED)
-                    && replication.store().read(MailReads::isRestoring);
-        } catch (UnavailableException toldByOtherChecks) {
-            return false;
-        }
     }
 
     @Override

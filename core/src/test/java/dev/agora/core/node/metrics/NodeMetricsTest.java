@@ -68,6 +68,19 @@ class NodeMetricsTest {
     }
 
     @Test
+    void countsMailThatIsTurnedAwayBeforeItsText() {
+        var _ = node.deliveries.noSpace();
+        var _ = node.deliveries.resolve("nobody@example.org");
+        var _ = node.deliveries.resolve("ann@example.org");
+
+        assertThat(metrics.scrape().lines())
+                .contains(
+                        "agora_deliveries_total{outcome=\"refused\"} 1.0",
+                        "agora_deliveries_total{outcome=\"no_such_user\"} 1.0",
+                        "agora_deliveries_total{outcome=\"unavailable\"} 1.0");
+    }
+
+    @Test
     void readsWhatThePartsCount() {
         var _ = metrics.scrape();
         try (Spool message = new Spool(() -> Path.of("unused"))) {

@@ -107,11 +107,18 @@ final class SampleNode {
                 Optional.of(Duration.ofMillis(2)));
     }
 
-    /** Has no leader. */
+    /** Has no leader and no space. */
     private static final class Refusing implements DeliveryService {
         @Override
         public Resolution resolve(String address) {
-            return new Resolution.NoSuchUser();
+            return address.startsWith("nobody@")
+                    ? new Resolution.NoSuchUser()
+                    : new Resolution.Unavailable("no leader");
+        }
+
+        @Override
+        public Optional<String> noSpace() {
+            return Optional.of("the disk is full");
         }
 
         @Override
