@@ -58,9 +58,6 @@ public final class DirectoryImport {
     /** Each message is compared with those that have its bytes, so their number is bounded. Beyond it only the fingerprint tells a repeat. */
     private static final int MOST_COMPARED = 100;
 
-    private static final String OTHER_ACCESS =
-            "the cluster has it otherwise, and keeps that; unless it was changed here since, change it by 'agora account'";
-
     private final MessageImport.Target cluster;
     private final MailboxMaker mailboxes;
     private final ImportCounts counts;
@@ -170,13 +167,13 @@ public final class DirectoryImport {
         Position since = store.read(reads -> reads.parting(store.history(), common));
         Position sinceHere = own.map(history -> cluster.store().read(reads -> reads.parting(history, common)))
                 .orElse(Position.NONE);
+        Optional<LostAccess> lost = own.map(_ -> new LostAccess(cluster, store, counts, isBackup));
+        lost.ifPresent(access -> access.findDeleted(sinceHere)); // Before accounts are made that might seem older.
         // All accounts come before any mail, which may take hours: meanwhile their new mail would bounce.
         deferral.set(true);
         Collection<Taken> taken = importAccounts(source, store, since, sinceHere);
         deferral.set(false);
-        if (own.isPresent()) {
-            taken.forEach(ids -> tellOfOtherAccess(store, ids));
-        }
+        lost.ifPresent(access -> taken.forEach(ids -> access.compare(ids.there, ids.here)));
         boolean mayReplace = own.isEmpty() && cluster.store().read(MailReads::hasDeletedAccounts);
         try (Appends appends = new Appends(cluster, counts)) {
             for (Taken ids : taken) {
@@ -207,23 +204,6 @@ public final class DirectoryImport {
             for (BlockChange block : store.read(reads -> reads.blocks())) {
                 steps.add(() -> Appends.write(cluster.writer(), new Command.ChangeBlock(block)));
             }
-        }
-    }
-
-    /** The cluster has lost changes. A new password among them, or a ban, must not be lost without a word. */
-    private void tellOfOtherAccess(Store store, Taken ids) {
-        StoredAccount account = new SourceAccounts(store).get(ids.there);
-        AccountDetails details = new AccountDetails(cluster, store, account, counts);
-        try {
-            Optional<String> other =
-                    cluster.store().read(reads -> reads.account(ids.here)).flatMap(details::otherAccess);
-            if (other.isPresent() && isBackup) {
-                counts.leftOut(other.get(), OTHER_ACCESS);
-            } else if (other.isPresent()) {
-                log.warn("{}: {}", other.get(), OTHER_ACCESS);
-            }
-        } catch (StoreException failed) { // The mail is wanted all the same.
-            log.warn("the rights of {} cannot be compared: {}", account.address(), failed.getMessage());
         }
     }
 

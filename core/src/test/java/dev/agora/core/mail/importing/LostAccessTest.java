@@ -69,6 +69,19 @@ class LostAccessTest {
     }
 
     @Test
+    void namesAnAccountThatWasDeletedButNoneThatIsNewInTheCluster() throws IOException {
+        try (SingleNodeMail cluster = new SingleNodeMail(home.resolve("cluster"))) {
+            cluster.store.beginEpoch(6, Instant.EPOCH);
+            cluster.write(new Command.CreateAccount("new@example.org", "hash"));
+        }
+
+        assertThat(leftOutAfter(backup -> backup.write(new Command.DeleteAccount(EVE))))
+                .singleElement()
+                .asString()
+                .contains("the deletion of " + EVE);
+    }
+
+    @Test
     void namesTheRoleOfAnAccountThatComesBack() throws IOException {
         List<String> leftOut = leftOutAfter(backup -> {
             backup.write(new Command.CreateAccount("boss@example.org", "a third hash"));
@@ -76,6 +89,7 @@ class LostAccessTest {
         });
 
         assertThat(leftOut).singleElement().asString().contains("the role of boss@example.org");
+        assertThat(warningsOfImport(work -> work.again().ofBackup())).noneMatch(line -> line.contains("deletion"));
     }
 
     @Test
@@ -138,7 +152,7 @@ class LostAccessTest {
 
     private List<String> warningsOfImport(UnaryOperator<DirectoryImport> kind) throws IOException {
         try (SingleNodeMail cluster = new SingleNodeMail(home.resolve("cluster"));
-                LogLines log = new LogLines(DirectoryImport.class.getName())) {
+                LogLines log = new LogLines(LostAccess.class.getPackageName())) {
             cluster.store.beginEpoch(7, Instant.EPOCH);
             kind.apply(new DirectoryImport(cluster.importTarget(), Progress.NONE))
                     .run(
