@@ -7,6 +7,7 @@ import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.api.StatefulRedisConnection;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Picks any node of a Redis Cluster, because the cluster bus carries each message to the subscribers of all nodes.
@@ -18,24 +19,21 @@ final class ClusterFinder implements ServerFinder {
     private final CoordinatorContext context;
     private List<RedisServer> known;
     private List<String> unreachable = List.of();
-    private int turn;
+    private List<ClusterNode> nodes = List.of();
+    private @Nullable RedisServer last;
 
     ClusterFinder(List<RedisServer> seeds, RedisSettings.Mode.Cluster mode, CoordinatorContext context) {
         this.seeds = seeds;
         this.mode = mode;
         this.context = context;
         this.known = seeds;
-        this.turn = context.nodeId(); // spreads the cluster's nodes over those of Redis
     }
 
+    /** The node's id spreads the cluster's nodes over those of Redis. Later the last one has failed, so it is the one behind that. */
     @Override
     public RedisServer candidate() {
-        return known.get(Math.floorMod(turn, known.size()));
-    }
-
-    @Override
-    public void skip() {
-        turn++;
+        last = known.get(Math.floorMod(last == null ? context.nodeId() : known.indexOf(last) + 1, known.size()));
+        return last;
     }
 
     @Override
@@ -53,16 +51,17 @@ final class ClusterFinder implements ServerFinder {
                     where + " is no node of a cluster but " + hello.mode()
                             + "; choose the type Redis or RedisSentinel, or mend the address");
         }
-        String table;
         try {
-            table = connection.sync().clusterNodes();
-        } catch (RedisCommandExecutionException denied) {
-            table = ""; // A user without the right to ask for the nodes; what only that shows is not seen.
+            String table = connection.sync().clusterNodes();
+            if (table.matches(".* connected\\s*")) { // One line, and no slots at its end.
+                throw CoordinatorException.passing(
+                        "SERVER_NOT_READY", where + " is in no cluster; add it, or mend urls");
+            }
+            nodes = ClusterNode.all(table, server);
+        } catch (RedisCommandExecutionException refused) {
+            // A user without the right to ask never sees the nodes. A busy server will tell them again.
+            nodes = String.valueOf(refused.getMessage()).startsWith("NOPERM") ? List.of() : nodes;
         }
-        if (table.matches(".* connected\\s*")) { // One line, and no slots at its end.
-            throw CoordinatorException.passing("SERVER_NOT_READY", where + " is in no cluster; add it, or mend urls");
-        }
-        List<ClusterNode> nodes = ClusterNode.all(table, server);
         Stream<ClusterNode> usable = nodes.stream().filter(node -> mode.replicas() || !node.isReplica());
         known = Stream.concat(seeds.stream(), usable.map(ClusterNode::server))
                 .distinct()

@@ -5,9 +5,7 @@ import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.output.KeyListOutput;
 import io.lettuce.core.protocol.CommandType;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A server's answer to HELLO.
@@ -16,30 +14,14 @@ import java.util.concurrent.TimeUnit;
  * @param isReplica whether it says that it follows a primary
  */
 record Hello(String mode, boolean isReplica) {
-    private static final Hello UNKNOWN = new Hello("", false);
-
     /** Asks over an open connection. */
     static Hello of(StatefulRedisConnection<String, Payload> connection) {
         try {
-            return read(connection.sync().dispatch(CommandType.HELLO, new Texts()));
+            List<String> answer = connection.sync().dispatch(CommandType.HELLO, new Texts());
+            return new Hello(after(answer, "mode"), after(answer, "role").equals("replica"));
         } catch (RedisCommandExecutionException unknown) {
-            return UNKNOWN;
+            return new Hello("", false);
         }
-    }
-
-    /** Asks and waits for a while only. A server that is late or lost counts as too old; the pings tell what became of it. */
-    static Hello within(Duration patience, StatefulRedisConnection<String, Payload> connection) {
-        return connection
-                .async()
-                .dispatch(CommandType.HELLO, new Texts())
-                .handle((answer, failure) -> failure == null ? read(answer) : UNKNOWN)
-                .toCompletableFuture()
-                .completeOnTimeout(UNKNOWN, patience.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-    }
-
-    private static Hello read(List<String> answer) {
-        return new Hello(after(answer, "mode"), after(answer, "role").equals("replica"));
     }
 
     /** Names and values come in turn, in both versions of the protocol. */

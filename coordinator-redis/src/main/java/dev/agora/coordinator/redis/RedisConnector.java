@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Opens the connections of one coordinator and closes them; owns the client library and its threads. Connections never reconnect
- * by themselves, so that none does so unnoticed. Each opening, and each answer to a question, may take until the connect deadline.
+ * by themselves, so that none does so unnoticed. Each opening, and each answer until a link stands, may take until the connect deadline.
  */
 final class RedisConnector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RedisConnector.class);

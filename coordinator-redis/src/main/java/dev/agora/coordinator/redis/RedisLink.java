@@ -8,6 +8,7 @@ import dev.agora.spi.support.Inboxes;
 import dev.agora.spi.support.Link;
 import dev.agora.spi.support.Window;
 import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
@@ -60,6 +61,7 @@ final class RedisLink implements Link {
             }
         });
         subscribing.sync().subscribe(dialler.topic());
+        publishing.setTimeout(dialler.times().ping()); // No question may hold up the pings for longer.
     }
 
     @Override
@@ -97,14 +99,18 @@ final class RedisLink implements Link {
             // Nothing was published since, so only a new link shows whether the server still refuses.
             throw refused;
         }
-        // A server that owes an answer is asked nothing else, as that would be waited for longer than silence may last.
+        return Stream.of(look(), refused == null ? "" : refused.getMessage())
+                .filter(trouble -> !trouble.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+
+    /** What is wrong with the server. Of one that owes an answer or is late with it, the pings tell. */
+    private String look() throws InterruptedException {
         boolean mayAsk = publishingPulse.isAnswered() && subscribingPulse.isAnswered();
         try {
-            return Stream.of(
-                            mayAsk ? dialler.finder().look(server, publishing) : "",
-                            refused == null ? "" : refused.getMessage())
-                    .filter(trouble -> !trouble.isEmpty())
-                    .collect(Collectors.joining("; "));
+            return mayAsk ? dialler.finder().look(server, publishing) : "";
+        } catch (RedisCommandTimeoutException late) {
+            return "";
         } catch (RedisException e) {
             throw lost(Failures.words(e));
         }

@@ -31,7 +31,7 @@ interface ServerFinder {
     static ServerFinder of(RedisSettings settings, RedisConnector connector, CoordinatorContext context) {
         return switch (settings.mode()) {
             case RedisSettings.Mode.Single() ->
-                new SingleFinder(settings.servers().getFirst(), settings.times().ping());
+                new SingleFinder(settings.servers().getFirst());
             case RedisSettings.Mode.Sentinel sentinel -> new SentinelFinder(settings.servers(), sentinel, connector);
             case RedisSettings.Mode.Cluster cluster -> new ClusterFinder(settings.servers(), cluster, context);
         };

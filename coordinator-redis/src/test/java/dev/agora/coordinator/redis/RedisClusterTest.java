@@ -4,6 +4,9 @@ import static dev.agora.coordinator.redis.TestNode.quick;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.spi.CoordinatorHealth;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +38,40 @@ class RedisClusterTest {
                 moved.awaitUp();
                 stays.awaitUp();
             }
+        }
+    }
+
+    /** The connect deadline is longer than the test waits, so neither a question nor a new dial may wait for the frozen node. */
+    @Test
+    void leavesAFrozenNodeByItsPingsAndDialsAnotherFirst() {
+        try (RedisClusterTrio servers = RedisClusterTrio.start();
+                TestNode node = TestNode.started(
+                        3,
+                        provider,
+                        quick("urls", servers.node(0).url(), "timeout", "5m", "poolTimeoutCreate", "5m"))) {
+            node.awaitUp();
+
+            servers.node(0).pause();
+
+            node.awaitTrouble(
+                    "does not reach", "127.0.0.1 port " + servers.node(0).port());
+        }
+    }
+
+    @Test
+    void remembersTheOtherNodesWhileItsOnlySeedIsBusy() throws IOException {
+        try (RedisClusterTrio servers = RedisClusterTrio.start();
+                TestNode node = TestNode.started(
+                        1, provider, quick("urls", servers.node(0).url()));
+                Socket script = new Socket("127.0.0.1", servers.node(0).port())) {
+            servers.node(0).command("CONFIG SET lua-time-limit 10");
+            script.getOutputStream().write("EVAL \"while true do end\" 0\r\n".getBytes(StandardCharsets.US_ASCII));
+            node.awaitRefusal("BUSY");
+
+            servers.node(0).kill();
+
+            node.awaitTrouble(
+                    "does not reach", "127.0.0.1 port " + servers.node(0).port());
         }
     }
 

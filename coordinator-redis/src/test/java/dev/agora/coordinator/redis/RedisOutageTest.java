@@ -123,12 +123,7 @@ class RedisOutageTest {
         Socket script = opened(new Socket("127.0.0.1", server.port()));
         script.getOutputStream().write("EVAL \"while true do end\" 0\r\n".getBytes(StandardCharsets.US_ASCII));
 
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> node.publish("refused")
-                        .handle((_, failure) -> failure != null)
-                        .toCompletableFuture()
-                        .join());
-        node.awaitTrouble("BUSY");
+        node.awaitRefusal("BUSY");
 
         server.command("SCRIPT KILL");
         node.awaitUp();

@@ -113,6 +113,16 @@ final class TestNode implements AutoCloseable {
                         .contains(words));
     }
 
+    /** Publishes until the server refuses it, and the health says why. */
+    void awaitRefusal(String word) {
+        await().atMost(PATIENCE)
+                .until(() -> publish("refused")
+                        .handle((_, failure) -> failure != null)
+                        .toCompletableFuture()
+                        .join());
+        awaitTrouble(word);
+    }
+
     void awaitGaps(int count) {
         await(count + " gaps").atMost(PATIENCE).until(() -> gaps().size() >= count);
     }
