@@ -84,7 +84,7 @@ final class BrokerProbe {
                         + "; start one, or mend brokers and securityProtocol; tried again at least every 5 s"));
     }
 
-    /** After a failure over TLS: fails as CONFIG when what listens there talks without it. */
+    /** After a failure over TLS: fails as CONFIG when a broker there talks without it. */
     void requireTls() {
         if (!settings.security().usesTls()) {
             return;
@@ -92,7 +92,7 @@ final class BrokerProbe {
         for (ServerAddress broker : settings.brokers()) {
             try {
                 String found = look(broker, true);
-                if (!found.equals(TLS)) {
+                if (found.equals(PLAIN) || found.equals(SASL)) { // A stranger may be a proxy that routes by SNI.
                     throw wrong(broker, found);
                 }
             } catch (IOException absentOrTls) {

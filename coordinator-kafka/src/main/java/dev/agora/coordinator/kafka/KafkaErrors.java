@@ -14,6 +14,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
@@ -57,6 +58,8 @@ record KafkaErrors(KafkaSettings settings) {
                 config(
                         "PAYLOAD_TOO_LARGE",
                         head + said + "; set the topic's max.message.bytes to at least " + TopicReview.NEEDED_BYTES);
+            case InvalidTimestampException _ ->
+                config("WRONG_CLOCK", head + "they refuse this node's time; set its clock, or theirs");
             case InvalidReplicationFactorException _ ->
                 config(
                         "TOO_FEW_BROKERS",

@@ -31,19 +31,23 @@ final class TopicSetup {
     private final KafkaSettings settings;
     private final String topic;
     private final TopicReview review;
-    private final ConfigResource resource;
     private final AtomicBoolean told = new AtomicBoolean();
 
     TopicSetup(KafkaSettings settings, CoordinatorContext context) {
         this.settings = settings;
         this.topic = context.topic();
         this.review = new TopicReview(settings);
-        this.resource = new ConfigResource(ConfigResource.Type.TOPIC, this.topic);
     }
 
     /** Asks what the topic is like; fails with UnknownTopicOrPartitionException when it is absent. */
     CompletionStage<TopicState> look(Admin admin) {
-        return admin.describeTopics(List.of(topic), new DescribeTopicsOptions().includeAuthorizedOperations(true))
+        return ask(admin).exceptionallyCompose(_ -> ask(admin)); // Only a failure turns the client to another broker.
+    }
+
+    private CompletionStage<TopicState> ask(Admin admin) {
+        int halfMillis = Math.toIntExact(settings.timeoutSession().toMillis() / 2);
+        var options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
+        return admin.describeTopics(List.of(topic), options.timeoutMs(halfMillis))
                 .allTopicNames()
                 .toCompletionStage()
                 .thenCompose(found -> config(admin)
@@ -83,6 +87,7 @@ final class TopicSetup {
 
     /** The topic's configuration; empty, and said once in the log, when this node may not read it. */
     private CompletionStage<Optional<Config>> config(Admin admin) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         return admin.describeConfigs(List.of(resource))
                 .all()
                 .toCompletionStage()
@@ -106,14 +111,14 @@ final class TopicSetup {
 
     private void create(Admin admin) throws InterruptedException, ExecutionException {
         KafkaSettings.NewTopicSettings asked = settings.topic();
-        Optional<Short> copies =
-                asked.replicationFactor() == 0 ? Optional.empty() : Optional.of(asked.replicationFactor());
+        Optional<Short> copies = Optional.of(asked.replicationFactor()).filter(given -> given != 0);
         String retention = Long.toString(asked.retention().toMillis());
         NewTopic created = new NewTopic(topic, Optional.of(asked.partitions()), copies)
                 .configs(Map.ofEntries(
                         // The limit then counts unpacked bytes: a small record could fill the heaps of all nodes.
                         Map.entry("compression.type", "uncompressed"),
                         Map.entry("cleanup.policy", "delete"),
+                        Map.entry("message.timestamp.type", "LogAppendTime"), // A node's clock may be wrong.
                         Map.entry("retention.ms", retention),
                         Map.entry("segment.ms", retention),
                         Map.entry("max.message.bytes", Integer.toString(4 * Payload.MAX_BYTES))));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.spi.CoordinatorSettings;
 import java.util.Map;
 import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,12 @@ class KafkaErrorsTest {
     void saysThatAnUnknownTopicWasDeleted() {
         assertThat(errors.of("to read", new UnknownTopicOrPartitionException()))
                 .hasMessageContaining("the topic was deleted");
+    }
+
+    @Test
+    void namesTheClockWhenARecordsTimeIsRefused() {
+        assertThat(errors.of("to publish", new InvalidTimestampException("out of range")))
+                .hasMessageContaining("set its clock");
     }
 
     @Test

@@ -1,10 +1,12 @@
 package dev.agora.coordinator.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.coordinator.kafka.TestNodes.Node;
 import dev.agora.spi.CoordinatorException;
+import dev.agora.spi.CoordinatorSettings;
 import dev.agora.spi.Payload;
 import dev.agora.spi.TlsMaterial;
 import dev.agora.spi.support.DatedAuthority;
@@ -136,6 +138,12 @@ class KafkaSecurityTest {
             String address = "127.0.0.1:" + server.getLocalPort();
             assertThat(nodes.refused(Map.of("brokers", address)))
                     .hasMessageContainingAll(address, "not a Kafka broker", "port");
+
+            // A proxy that routes TLS by its name answers so too, when it is asked without TLS.
+            Map<String, String> overTls = Map.of("brokers", address, "securityProtocol", "SSL");
+            BrokerProbe probe = new BrokerProbe(
+                    KafkaSettings.of(CoordinatorSettings.of(new KafkaProvider().properties(), overTls)));
+            assertThatNoException().isThrownBy(probe::requireTls);
         }
         greeter.join();
     }

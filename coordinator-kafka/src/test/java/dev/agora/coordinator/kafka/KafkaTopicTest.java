@@ -53,6 +53,8 @@ class KafkaTopicTest {
                 admin.describeConfigs(List.of(resource)).all().get();
         assertThat(configs.values().iterator().next().entries())
                 .anyMatch(entry -> entry.name().equals("retention.ms") && "120000".equals(entry.value()))
+                .anyMatch(
+                        entry -> entry.name().equals("message.timestamp.type") && "LogAppendTime".equals(entry.value()))
                 .anyMatch(entry -> entry.name().equals("cleanup.policy") && "delete".equals(entry.value()));
     }
 
