@@ -110,12 +110,12 @@ final class Attempt implements ErrorListener, ConnectionListener {
     @Override
     public void errorOccurred(Connection conn, String error) {
         String lower = error.toLowerCase(Locale.ROOT);
-        if (!lower.contains("permissions violation")) {
-            serverError = error;
-        } else if (lower.contains("subscription")) {
+        if (lower.contains("subscription")) { // It lacks the right, or is one too many.
             subscribeRefused = error;
-        } else {
+        } else if (lower.contains("permissions violation")) {
             publishRefused = error;
+        } else {
+            serverError = error;
         }
         LOG.debug("{}: the server says: {}", address, error);
     }

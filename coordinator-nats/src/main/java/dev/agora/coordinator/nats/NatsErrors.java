@@ -74,7 +74,7 @@ final class NatsErrors {
                 "accepts the connection and closes it; " + CLIENT_PORT + "? Else see the server's log";
             case Finding.Silent() ->
                 "accepts the connection and says nothing within " + late + "; " + CLIENT_PORT
-                        + ", and does the server run?";
+                        + ", does the server run, and is its tls.handshake_first false or auto?";
             case Finding.Speaking _ ->
                 "greets and does not take the connection ("
                         + Failures.bounded(Objects.requireNonNullElse(attempt.serverError(), said))

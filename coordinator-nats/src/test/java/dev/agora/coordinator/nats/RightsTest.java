@@ -56,6 +56,17 @@ class RightsTest {
     }
 
     @Test
+    void aLimitThatAllowsNoSubscriptionIsRefusedAtTheStart() throws Exception {
+        TestOperator operator = new TestOperator();
+        try (NatsServer server = NatsServer.running(operator.configuration())) {
+            String credentials = operator.credentialsWithoutSubscriptions();
+
+            assertThat(nodes.refused(Map.of("addresses", server.address(), "credentials", credentials)))
+                    .hasMessageContainingAll("maximum subscriptions", "grant");
+        }
+    }
+
+    @Test
     void aRightToPublishThatIsTakenAwayIsToldAndHealsWhenGranted() throws Exception {
         try (NatsServer server = NatsServer.running(rights(Topic.NAME, Topic.NAME))) {
             Coordinator coordinator = nodes.started(login(server)).coordinator();

@@ -34,23 +34,30 @@ final class TestOperator {
     /** A user's .creds text. */
     String credentials() throws GeneralSecurityException, IOException {
         NKey user = NKey.createUser(null);
-        return credentials(user, user, "");
+        return credentials(user, user, "", UNLIMITED);
+    }
+
+    /** A .creds text of a user who may have no subscription. */
+    String credentialsWithoutSubscriptions() throws GeneralSecurityException, IOException {
+        NKey user = NKey.createUser(null);
+        return credentials(user, user, "", "\"subs\":0,\"data\":-1,\"payload\":-1");
     }
 
     /** A .creds text whose JWT expires. */
     String credentialsUntil(Instant end) throws GeneralSecurityException, IOException {
         NKey user = NKey.createUser(null);
-        return credentials(user, user, ",\"exp\":" + end.getEpochSecond());
+        return credentials(user, user, ",\"exp\":" + end.getEpochSecond(), UNLIMITED);
     }
 
     /** A .creds text whose seed is of another user than its JWT. */
     String mismatchedCredentials() throws GeneralSecurityException, IOException {
-        return credentials(NKey.createUser(null), NKey.createUser(null), "");
+        return credentials(NKey.createUser(null), NKey.createUser(null), "", UNLIMITED);
     }
 
-    private String credentials(NKey named, NKey signing, String expiry) throws GeneralSecurityException, IOException {
+    private String credentials(NKey named, NKey signing, String expiry, String limits)
+            throws GeneralSecurityException, IOException {
         String userJwt =
-                jwt(account, named, expiry, "\"pub\":{},\"sub\":{}," + UNLIMITED + ",\"type\":\"user\",\"version\":2");
+                jwt(account, named, expiry, "\"pub\":{},\"sub\":{}," + limits + ",\"type\":\"user\",\"version\":2");
         return """
                 -----BEGIN NATS USER JWT-----
                 %s

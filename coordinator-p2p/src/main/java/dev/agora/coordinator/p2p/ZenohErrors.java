@@ -36,7 +36,7 @@ final class ZenohErrors {
         if (lower.contains("permission denied")) {
             return config("NO_RIGHT", head + ": permission denied; choose a port above 1023");
         }
-        if (lower.contains("certificate") || lower.contains("private key") || lower.contains("tls")) {
+        if (lower.matches("(?s).*(certificate|private key|tls).*") && !lower.contains("os error")) {
             return config("BAD_CERTIFICATE", head + " with TLS: the certificates were refused: " + said);
         }
         return passing("OPEN_FAILED", "Zenoh could not be opened at " + where + ": " + said);

@@ -105,6 +105,16 @@ class ZenohConfigTest {
     }
 
     @Test
+    void blamesNoCertificateForAnErrorOfTheSystem() {
+        ZenohFailure said = new ZenohFailure(
+                "Can not create a new TLS listener on 127.0.0.1:8911: Too many open files (os error 24)");
+
+        assertThat(ZenohErrors.opening(said, new PeerAddress(1, "127.0.0.1", 8911))
+                        .code())
+                .isEqualTo("OPEN_FAILED");
+    }
+
+    @Test
     void refusesTooDeepANestingInPlainWords() {
         assertThatThrownBy(() -> settings("{ connect: { retry: " + "[".repeat(1_300)))
                 .isInstanceOf(CoordinatorException.class)
