@@ -66,6 +66,7 @@ class WebIT {
                 refusesAStaleCertificate(page, cluster.node(2));
                 filtersEvents(page, cluster);
                 findsByKeyboard(page);
+                followsAnAccountWhileAnAppPasswordIsTyped(page, cluster.node(2));
                 refusesAStaleForm(page, cluster);
                 keepsTypingWhenARowComesIn(page, cluster);
 
@@ -158,6 +159,9 @@ class WebIT {
         ObjectNode viewer = JsonNodeFactory.instance.objectNode().put("address", OTHER);
         node.ask("x:Account/enable", viewer);
         node.ask("x:Account/setRole", viewer.deepCopy().put("role", "viewer"));
+        page.failNextOfSession();
+        page.press("Sign out");
+        page.awaitText("you may still be signed in");
         page.press("Sign out");
         page.fill("Address", OTHER);
         page.fill("Password", "not her password");
@@ -186,6 +190,8 @@ class WebIT {
         page.go("Accounts");
         page.awaitText("What it shows may be old.");
         page.await("td:has-text('" + OTHER + "')");
+        page.go("Audit");
+        page.awaitText("What it shows may be old.");
     }
 
     private static void admitsThatItsNodeIsFrozen(WebPage page, NodeProcess node) throws IOException {
@@ -290,6 +296,7 @@ class WebIT {
 
     private static void filtersEvents(WebPage page, ProcessCluster cluster) throws AdminException {
         page.goToEventsWithoutAStream();
+        page.awaitText("so some may be missing");
         page.await("td:nth-child(2):text-matches('^[0-9]+[.][0-9]$')");
         page.fill("Account or words", ProcessCluster.ADDRESS);
         ObjectNode account =
@@ -320,6 +327,12 @@ class WebIT {
         page.awaitText("One result.");
         page.key("Enter");
         page.await("tr:has-text('" + OTHER + "') button[aria-expanded=true]:focus");
+    }
+
+    private static void followsAnAccountWhileAnAppPasswordIsTyped(WebPage page, NodeProcess other) throws IOException {
+        page.fill("New app password for", "phone");
+        other.run("account", "alias", OTHER, "hopper@agora.example");
+        page.await(".tools .row:has-text('hopper@agora.example')");
     }
 
     /** The page has heard of the other change before the form is sent, and still sends the state in which typing began. */
@@ -358,7 +371,7 @@ class WebIT {
         assertThat(page.values()).contains("half-typed");
         page.fill("Password", "long enough");
         page.fill("Address", "bbb@agora.example");
-        page.submitAndType("ccc@agora.example");
+        assertThat(page.submitAndType("ccc@agora.example")).contains("Sending").doesNotContain("The quota is set.");
         page.awaitText("bbb@agora.example is there.");
         assertThat(page.values()).contains("ccc@agora.example").doesNotContain("long enough");
     }

@@ -136,6 +136,14 @@ public final class WebPage implements AutoCloseable {
                 response -> response.url().endsWith("/events") && response.status() == 200, () -> go("Events"));
     }
 
+    /** Answers the next request of the session as a proxy would that has a page of its own. */
+    void failNextOfSession() {
+        page.route(
+                "**/session",
+                route -> route.fulfill(new Route.FulfillOptions().setBody("<p>Back soon")),
+                new Page.RouteOptions().setTimes(1));
+    }
+
     /** What all fields hold. */
     String values() {
         return String.valueOf(
@@ -169,11 +177,11 @@ public final class WebPage implements AutoCloseable {
         page.evaluate("() => { const { form } = document.activeElement; form.requestSubmit(); form.requestSubmit(); }");
     }
 
-    /** Submits the form that has the focus, and types on before any answer. */
-    void submitAndType(String text) {
-        page.evaluate(
-                "text => { const field = document.activeElement; field.form.requestSubmit(); field.value = text; }",
-                text);
+    /** Submits the form that has the focus, and types on before any answer. Returns what the page says meanwhile. */
+    String submitAndType(String text) {
+        return String.valueOf(page.evaluate(
+                "text => { const field = document.activeElement; field.form.requestSubmit(); field.value = text; return document.body.innerText; }",
+                text));
     }
 
     /** Whether an element can still be seen from the end of the page. */

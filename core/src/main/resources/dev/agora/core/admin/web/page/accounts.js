@@ -98,7 +98,7 @@ export default {
     shown = undefined;
     basis = undefined;
   },
-  view([accounts, passwords, status], context) {
+  view([accounts, passwords], context) {
     const { act, draw, refresh, mayChange } = context;
     const add = event => {
       event.preventDefault();
@@ -115,7 +115,6 @@ export default {
     };
     return html`<h1>${pager.isWhole(accounts) ? capital(plural(accounts.list.length, 'account')) : 'Accounts'}</h1>
       <p class="lead">They log in by IMAP and JMAP on any node.</p>
-      ${status.reads === 'up to date' ? nothing : html`<p class="notice">This node is out of touch with its cluster. What it shows may be old.</p>`}
       ${mayChange ? html`<form class="line" @submit=${add}>
         <label>Address<input name="address" inputmode="email" autocapitalize="none" spellcheck="false" required placeholder="ada@example.org"></label>
         <label>Password<input name="password" type="password" autocomplete="new-password" required minlength="8"></label>
@@ -128,7 +127,7 @@ export default {
           <td class="whole">${account.address}</td><td data-name="May">${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'read mail', viewer: 'see this interface', admin: 'administer' }[account.role]}</td>
           <td class="num" data-name="Mail">${size(account.octets)}</td><td class="num" data-name="Quota">${account.quota === 0 ? 'none' : size(account.quota)}</td><td data-name=${account.aliases.length === 0 ? nothing : 'Also'}>${account.aliases.join(', ')}</td>
           <td class="do"><button id="thing-${encodeURIComponent(account.address)}" aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>${mayChange ? 'Change' : 'App passwords'}</button></td></tr>
-          ${open === account.address ? html`<tr class="open"><td class="whole" colspan="6"><div class="tools" @input=${() => { basis ??= account; }}>
+          ${open === account.address ? html`<tr class="open"><td class="whole" colspan="6"><div class="tools" @input=${({ target }) => { if (!target.closest('.keys')) basis ??= account; }}>
             ${mayChange ? editor(basis ?? account, passwords.get(open), context) : keys(open, passwords.get(open), context)}</div></td></tr>` : nothing}`)}</tbody>
       </table></div>
       ${pager.foot(accounts, refresh)}`;

@@ -24,7 +24,7 @@ let page = overview;
 let data; // What the open page was last told; none before its first answer.
 let toldAt; // When that was.
 let problem = ''; // Why nobody is signed in, or the page is not up to date.
-let outcome; // What the last act came to: text, and whether it was refused.
+let outcome; // What the last act came to: its text, and its tone, good or bad; none while it is under way.
 let round = 0; // Grows with each page that is opened and each time it asks: answers to earlier questions are dropped.
 let timer;
 let forgetting; // The timer that drops a locked page.
@@ -55,12 +55,14 @@ const context = {
     if (underWay.has(call)) return undefined;
     underWay.add(call);
     const sent = new FormData(form);
+    outcome = { text: 'Sending …' }; // Else the success of the act before would be taken for this one's.
+    draw();
     let error;
     try {
-      outcome = { text: words(await write(method, args)) };
+      outcome = { text: words(await write(method, args)), tone: 'good' };
       if (reset(form, sent)) outcome.text += ' What you have typed since is not sent yet.';
     } catch (refused) {
-      outcome = { text: refused instanceof SignedOut ? 'The session had ended: send it again.' : refused.message, isRefused: true };
+      outcome = { text: refused instanceof SignedOut ? 'The session had ended: send it again.' : refused.message, tone: 'bad' };
       error = refused;
     }
     underWay.delete(call);
@@ -164,9 +166,13 @@ async function leave() {
     problem = (await signOut()).warning ?? '';
     forget();
   } catch (failed) {
-    fail(failed);
-    if (isLocked) forget();
-    else draw();
+    if (failed instanceof SignedOut) {
+      fail(failed);
+      forget();
+      return;
+    }
+    outcome = { text: 'Signing out was not confirmed, so you may still be signed in. Try it again.', tone: 'bad' };
+    draw();
   }
 }
 
@@ -178,13 +184,17 @@ function dismiss() {
 const link = ([name, target]) => html`<a href="#/${name}" class=${target === coordinator ? 'sub' : ''}
   aria-current=${target === page ? 'page' : nothing}>${target === coordinator ? 'Cluster › Coordinator' : target.name}</a>`;
 
+/** Whether the status among the page's answers says so. The overview has its own words for it. */
+const isOutOfTouch = () => page !== overview && data?.some(({ reads }) => reads && reads !== 'up to date');
+
 const frame = () => html`<nav aria-label="Pages"><b>Agora</b>
     <button class="find" aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K" @click=${() => find(draw)}>Find <kbd aria-hidden="true">Ctrl K</kbd></button>
     ${Object.entries(PAGES).map(link)}
     <small>${who.name}${who.role === 'viewer' ? ', who changes nothing' : ''}<br><button class="quiet" @click=${leave}>Sign out</button></small></nav>
   <main>
     <div aria-live="polite">${problem ? html`<p class="notice bad">${problem}${data ? html` <b>What follows is as of ${moment(toldAt)}.</b>` : nothing}</p>` : nothing}${
-      outcome ? html`<p class="notice ${outcome.isRefused ? 'bad' : 'good'}"><button class="quiet" aria-label="Dismiss" @click=${dismiss}>×</button>${outcome.text}</p>` : nothing}</div>
+      outcome ? html`<p class="notice ${outcome.tone}"><button class="quiet" aria-label="Dismiss" @click=${dismiss}>×</button>${outcome.text}</p>` : nothing}</div>
+    ${isOutOfTouch() ? html`<p class="notice">This node is out of touch with its cluster. What it shows may be old.</p>` : nothing}
     ${data ? page.view(data, context) : nothing}
   </main>
   ${finder(PAGES, go, draw)}`;
@@ -200,7 +210,7 @@ function door() {
     <label>Address<input name="name" inputmode="email" autocapitalize="none" spellcheck="false" autocomplete="username" required autofocus></label>
     <label>Password<input name="password" type="password" autocomplete="current-password" required></label>
     <button class="go">Sign in</button>
-    <p class="said" role="alert">${problem}</p>
+    <p class="said" role="alert">${problem === SILENT ? 'This node does not answer. Try again; the other nodes have this page too.' : problem}</p>
     <small>On the machine of a node, <code>agora ui</code> signs you in.</small>
   </form></main>`;
 }

@@ -80,6 +80,7 @@ function given(form, type, fields) {
 function emptySecrets(form, type) {
   for (const input of form.elements) {
     if (type.properties.some(({ key, secret }) => secret && key === input.name)) input.value = '';
+    if (input.name.startsWith('remove ')) input.checked = false; // Else the next switch would remove the new one.
   }
 }
 

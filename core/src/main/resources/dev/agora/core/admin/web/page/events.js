@@ -14,6 +14,7 @@ const RATE_MILLIS = 10_000;
 const ACCOUNT = /^account (\d+)/;
 
 let source;
+let brokeAt; // When the stream last failed.
 let events = [];
 let isPaused = false;
 let drawing; // The timer of the next drawing: a busy cluster has more events than a browser has frames.
@@ -48,6 +49,7 @@ const fits = event => [event.kind, ''].includes(wanted.kind) && [String(event.or
 function follow(draw) {
   // A browser tries again when the connection breaks, but not after an answer such as a proxy's 502.
   if (!source || source.readyState === EventSource.CLOSED) source = new EventSource('events');
+  source.onerror = () => { brokeAt = new Date(); };
   source.onmessage = message => {
     if (isPaused) return;
     const event = JSON.parse(message.data);
@@ -89,6 +91,7 @@ export default {
   leave() {
     source?.close();
     source = undefined;
+    brokeAt = undefined;
   },
   view([status], { draw }) {
     follow(draw);
@@ -118,6 +121,7 @@ export default {
         <label>Account or words<input type="search" name="words" placeholder="ada@example.org" spellcheck="false" .value=${wanted.words}></label>
         <button type="button" @click=${toggle} aria-pressed=${isPaused}>Pause</button>
       </form>
+      ${brokeAt ? html`<p class="notice">The stream of events failed at ${moment(brokeAt)}, so some may be missing.${source.readyState === EventSource.OPEN ? '' : ' The page tries again.'}</p>` : nothing}
       ${found.length === 0 ? html`<p class="soft">${events.length === 0 ? 'Nothing yet. Deliver a mail, and it shows here.' : 'None of the last events fits.'}</p>` : nothing}
       <table class="log stacked"><tbody>${found.map(event => html`<tr>
         <td><time>${moment(event.at)}</time></td><td>${names.get(event.origin) ?? event.origin}</td><td>${event.kind}</td><td>${text(event)}</td></tr>`)}</tbody></table>`;
