@@ -3,6 +3,7 @@
 #   kubectl create secret generic agora --from-literal=key=$(bin/agora cluster key generate)
 #   kubectl apply --filename containers/kubernetes.yaml
 #   kubectl exec agora-0 -- agora cluster status
+# Your MTA delivers to agora-lmtp:24. Before a rollout, see that 'agora cluster explain' misses no node: it may stop a pod while another one is not ready.
 apiVersion: v1
 kind: Service
 metadata: {name: agora-nodes, labels: {app: agora}}
@@ -15,11 +16,19 @@ spec:
 ---
 apiVersion: v1
 kind: Service
+metadata: {name: agora-lmtp, labels: {app: agora}}
+spec:
+  # For your MTA alone: LMTP has no login, so never open this one to the world.
+  selector: {app: agora}
+  ports: [{name: lmtp, port: 24, targetPort: 1024}]
+---
+apiVersion: v1
+kind: Service
 metadata: {name: agora, labels: {app: agora}}
 spec:
+  # To open it to the world, keep the clients' addresses (externalTrafficPolicy: Local, or the settings proxy.*). Else no guesser of passwords is told from the rest.
   selector: {app: agora}
   ports:
-    - {name: lmtp, port: 24, targetPort: 1024}
     - {name: imaps, port: 993, targetPort: 1993}
     # Mail programs that set themselves up are told the port on which the node listens.
     - {name: imaps-announced, port: 1993}
@@ -65,13 +74,14 @@ spec:
             # Not the name: a pod that comes back has another address, and for half a minute the others would look for it at the old one.
             - {name: AGORA_CLUSTER_ADVERTISE_ADDR, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             - {name: AGORA_CLUSTER_SEED_NODES, value: agora-0.agora-nodes;agora-1.agora-nodes;agora-2.agora-nodes}
-            # Who may deliver mail: name the pods or the network of your MTA.
+            # Who may deliver mail, and is never blocked for wrong passwords: name the pods or the network of your MTA.
             - {name: AGORA_LMTP_BIND_ADDR, value: 0.0.0.0}
             - {name: AGORA_LMTP_TRUSTED_IPS, value: 10.0.0.0/8}
-            # For the kubelet, which asks whether the node takes mail. All but that needs a login.
+            # For the kubelet, which asks whether the node can serve. All but that needs a login.
             - {name: AGORA_ADMIN_BIND_ADDR, value: 0.0.0.0}
           ports: [{containerPort: 1024}, {containerPort: 1993}, {containerPort: 8080}, {containerPort: 8090}, {containerPort: 7911}, {containerPort: 8911}, {containerPort: 1179, protocol: UDP}]
-          readinessProbe: {httpGet: {scheme: HTTPS, port: 8090, path: /healthz/ready}, periodSeconds: 5, timeoutSeconds: 5}
+          # Full disks and an expired certificate strike all pods at once. Users can still read and delete with the first, and mail comes in with the second.
+          readinessProbe: {httpGet: {scheme: HTTPS, port: 8090, path: "/healthz/ready?exclude=space,certificate"}, periodSeconds: 5, timeoutSeconds: 5}
           # The services forget the pod first, so that clients whose connections end do not come back to it.
           lifecycle: {preStop: {exec: {command: [sleep, "3"]}}}
           volumeMounts: [{name: data, mountPath: /data}]

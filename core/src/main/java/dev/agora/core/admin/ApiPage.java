@@ -20,7 +20,7 @@ public final class ApiPage {
 
             A result that is a list comes as `{"list":[…]}`, one that is a text as `{"value":"…"}`. What cannot be done is answered by an error of the type `refused`,
             whose `description` says why and what to do. `/events` is an event source (`text/event-stream`) of what the nodes tell each other. `/healthz/live` and
-            `/healthz/ready` need no login.
+            `/healthz/ready` need no login. With `?exclude=space,certificate`, the checks of those names are told but do not fail it; [a balancer](neighbours.md#haproxy) needs that.
 
             A method takes the arguments that the table names for it. A call with any other argument, with another type for a text or a flag of its example, or without a text that it needs, is not carried out; its error has the
             type `invalidArguments` and names the argument. So a node also refuses an argument that only a later version knows.

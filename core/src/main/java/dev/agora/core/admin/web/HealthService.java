@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * {@code /healthz/live} says that the process answers, {@code /healthz/ready} whether it should be given mail and clients: 200 or 503, and each check
- * with its reason; some only tell what to mend. Needs no login. Safe for all threads; does not block.
+ * with its reason; some only tell what to mend. {@code ?exclude=space,certificate} keeps checks from failing it. Needs no login. Safe for all threads; does not block.
  */
 public final class HealthService implements HttpService {
     private final Supplier<List<HealthCheck>> checks;
@@ -26,27 +26,28 @@ public final class HealthService implements HttpService {
     @Override
     public HttpBody begin(HttpExchange exchange) {
         if (!exchange.request().is("GET")) {
-            answer(exchange, 405, JsonNodeFactory.instance.objectNode().put("error", "the method here is GET"));
+            error(exchange, 405, "the method here is GET");
             return HttpBody.IGNORED;
         }
         switch (exchange.request().path()) {
             case "/healthz/live" ->
                 answer(exchange, 200, JsonNodeFactory.instance.objectNode().put("live", true));
             case "/healthz/ready" -> ready(exchange);
-            default ->
-                answer(
-                        exchange,
-                        404,
-                        JsonNodeFactory.instance
-                                .objectNode()
-                                .put("error", "there is nothing here; there are /healthz/live and /healthz/ready"));
+            default -> error(exchange, 404, "there is nothing here; there are /healthz/live and /healthz/ready");
         }
         return HttpBody.IGNORED;
     }
 
     private void ready(HttpExchange exchange) {
         List<HealthCheck> all = checks.get();
-        boolean isReady = all.stream().noneMatch(HealthCheck::isInTheWay);
+        List<String> names = all.stream().map(HealthCheck::name).toList();
+        String asked = exchange.request().parameter("exclude");
+        List<String> excluded = asked.isEmpty() ? List.of() : List.of(asked.split(",", -1));
+        if (!names.containsAll(excluded)) {
+            error(exchange, 400, "'" + asked + "' cannot be excluded; give some of " + String.join(",", names));
+            return;
+        }
+        boolean isReady = all.stream().noneMatch(check -> check.isInTheWay() && !excluded.contains(check.name()));
         ObjectNode answer = JsonNodeFactory.instance.objectNode().put("ready", isReady);
         ArrayNode each = answer.putArray("checks");
         for (HealthCheck check : all) {
@@ -56,6 +57,10 @@ public final class HealthService implements HttpService {
             check.trouble().ifPresent(reason -> entry.put("reason", reason));
         }
         answer(exchange, isReady ? 200 : 503, answer);
+    }
+
+    private static void error(HttpExchange exchange, int status, String reason) {
+        answer(exchange, status, JsonNodeFactory.instance.objectNode().put("error", reason));
     }
 
     private static void answer(HttpExchange exchange, int status, ObjectNode body) {

@@ -71,6 +71,24 @@ final class HealthServiceTest {
     }
 
     @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "space | 200 | the disk is full",
+                "store,space | 200 | the disk is full",
+                "store | 503 | the disk is full",
+                "spcae | 400 | give some of store,clock,space"
+            })
+    void isReadyInSpiteOfAnExcludedCheckAndStillTellsOfIt(String excluded, int status, String told) throws Exception {
+        trouble = Optional.of("the disk is full");
+
+        HttpResponse<String> answer = ask("GET", "/healthz/ready?exclude=" + excluded);
+
+        assertThat(answer.statusCode()).isEqualTo(status);
+        assertThat(answer.body()).contains(told);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "GET, /healthz/live, 200",
         "HEAD, /healthz/ready, 200",
