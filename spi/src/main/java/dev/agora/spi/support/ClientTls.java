@@ -94,7 +94,10 @@ public record ClientTls(Optional<TrustManagerFactory> trust, Optional<KeyManager
         }
     }
 
-    /** Both in the form that most clients take. */
+    /**
+     * Both in the form that most clients take. <b>It does not check the server's name.</b> Have the client do that, or call
+     * {@code setEndpointIdentificationAlgorithm("HTTPS")} on its {@code SSLParameters}; else any certificate of a trusted authority passes.
+     */
     public SSLContext context() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");

@@ -62,8 +62,13 @@ public final class Failures {
             return Optional.of(config(flaw.get().kind().code(), flaw.get().told(server, ClientTls.AUTHORITIES)));
         }
         for (Throwable cause : causes(failure)) {
-            if (cause instanceof SSLException
-                    && words(cause).toLowerCase(Locale.ROOT).contains("alert")) {
+            String said = words(cause).toLowerCase(Locale.ROOT);
+            if (cause instanceof SSLException && said.matches(".*alert.*(internal_error|user_cancel).*")) {
+                return Optional.of(passing(
+                        "TLS_BROKEN_OFF",
+                        server + " broke the TLS handshake off: " + words(cause) + "; tried again. See its log"));
+            }
+            if (cause instanceof SSLException && said.contains("alert")) {
                 return Optional.of(config(
                         "TLS_REFUSED",
                         server + " ended the TLS handshake: " + words(cause)
@@ -74,6 +79,13 @@ public final class Failures {
                 return Optional.of(passing(
                         "HOST_UNKNOWN",
                         server + " has a name that does not resolve; tried again. Check the name and the DNS"));
+            }
+            if (cause instanceof ConnectException && said.contains("timed out")) {
+                return Optional.of(
+                        passing(
+                                "SERVER_UNREACHABLE",
+                                server
+                                        + " does not answer; tried again. Is its machine running, and does a firewall let the connection through?"));
             }
             if (cause instanceof ConnectException) {
                 return Optional.of(passing(

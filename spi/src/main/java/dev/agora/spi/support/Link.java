@@ -57,7 +57,8 @@ public interface Link {
 
     /**
      * Ends it within a second. Called by the thread that keeps the link, when it is of no more use; and by any other one, when the coordinator is
-     * closed: then it must also end a {@link #tend} that waits, and is called once more when that has returned.
+     * closed: then it must also end a {@link #tend} that waits, and is called once more when that has returned. A {@link #send} that has been stuck
+     * for a second may still be running.
      */
     void close();
 }

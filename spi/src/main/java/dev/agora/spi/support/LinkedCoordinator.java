@@ -310,7 +310,16 @@ public final class LinkedCoordinator implements Coordinator {
         if (!wasOpen) {
             failedDials.incrementAndGet();
         }
-        CoordinatorException told = failure instanceof CoordinatorException known ? known : fault(failure);
+        CoordinatorException told = switch (failure) {
+            case CoordinatorException known -> known;
+            case RuntimeException _, Error _ -> fault(failure);
+            // A checked exception is how a client tells of an outage.
+            default ->
+                CoordinatorException.passing(
+                        "LINK_LOST",
+                        "the link to " + backend + " failed: " + Failures.bounded(failure.toString())
+                                + "; it is dialled again");
+        };
         String reason = told.getMessage();
         lost = lost == null ? reason : lost;
         gaveUp = told.kind() == Kind.PERMANENT;

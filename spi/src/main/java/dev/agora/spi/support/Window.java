@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class Window {
     /** Bytes under way at most. */
     public static final long MAX_BYTES = 64L * 1024 * 1024;
+
+    /** A send that takes longer is stuck. */
+    private static final Duration SEND_PATIENCE = Duration.ofSeconds(1);
 
     /** One payload under way, and the stage that its publisher holds; equal to itself only. */
     public final class Place {
@@ -51,7 +55,7 @@ public final class Window {
     }
 
     /** Held while a payload is sent, and taken before this. An answer does not need it, because a client may send and answer under one lock of its own. */
-    private final Object sending = new Object();
+    private final ReentrantLock sending = new ReentrantLock();
 
     private final int bound;
     private final Set<Place> underWay = new LinkedHashSet<>(); // guarded by this
@@ -92,16 +96,16 @@ public final class Window {
     }
 
     private void enterAndSend(Place place, Consumer<Place> send) {
-        synchronized (sending) {
+        sending.lock();
+        try {
             enter(place);
-            try {
-                send.accept(place);
-            } catch (RuntimeException | Error unsent) {
-                // Before a link can count it: the answer to that count would end a payload that the backend has not
-                // taken.
-                leave(place);
-                throw unsent;
-            }
+            send.accept(place);
+        } catch (RuntimeException | Error unsent) {
+            // Before a link can count it: the answer to that count would end a payload that the backend has not taken.
+            leave(place);
+            throw unsent;
+        } finally {
+            sending.unlock();
         }
     }
 
@@ -125,8 +129,11 @@ public final class Window {
 
     /** How many are under way. Waits for one that is being sent. */
     public int size() {
-        synchronized (sending) {
+        sending.lock();
+        try {
             return lastSize;
+        } finally {
+            sending.unlock();
         }
     }
 
@@ -178,15 +185,31 @@ public final class Window {
         woken = false;
     }
 
-    /** Refuses all that are under way, and all that come until there is a link again. */
+    /**
+     * Refuses all that are under way, and all that come until there is a link again. Waits for one that is being sent, but for a second at most: only
+     * closing its link ends a send that is stuck.
+     */
     public void shut(CoordinatorException why) {
-        synchronized (sending) {
-            synchronized (this) {
-                shut = why;
-            }
+        synchronized (this) {
+            shut = why;
         }
+        awaitSend();
         answered(Integer.MAX_VALUE, why);
         wake();
+    }
+
+    private void awaitSend() {
+        boolean interrupted = Thread.interrupted();
+        try {
+            if (sending.tryLock(SEND_PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
+                sending.unlock();
+            }
+        } catch (InterruptedException e) {
+            interrupted = true;
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private synchronized void leave(Place place) {

@@ -21,6 +21,19 @@ class FailuresTest {
         assertThat(Failures.connecting(new Exception("odd"), "server a")).isEmpty();
     }
 
+    @Test
+    void blamesNoCertificateForAServersOwnTrouble() {
+        assertConnecting(
+                new SSLHandshakeException("Received fatal alert: internal_error"), "TLS_BROKEN_OFF", Kind.TRANSIENT);
+    }
+
+    @Test
+    void tellsSilenceFromARefusal() {
+        assertThat(Failures.connecting(new ConnectException("Connection timed out"), "server a"))
+                .hasValueSatisfying(told ->
+                        assertThat(told).hasMessageContaining("firewall").hasMessageNotContaining("refuses"));
+    }
+
     private static void assertConnecting(Exception cause, String code, Kind kind) {
         assertThat(Failures.connecting(new RuntimeException(cause), "server a")).hasValueSatisfying(told -> {
             assertThat(told.code()).isEqualTo(code);

@@ -291,6 +291,38 @@ class LinkedCoordinatorTest {
     }
 
     @Test
+    void closesALostLinkWhoseSendIsStuck() throws InterruptedException {
+        coordinator.start();
+        CountDownLatch closed = links.getFirst().closed;
+        Semaphore gate = new Semaphore(0);
+        onSend = gate::acquireUninterruptibly;
+        Thread publisher = Thread.ofVirtual().start(() -> coordinator.publish(Payload.EMPTY));
+        await().atMost(LIMIT).until(gate::hasQueuedThreads);
+
+        onTend.add(CoordinatorException.passing("LOST", "the loop is silent"));
+
+        try {
+            await().atMost(LIMIT).until(() -> closed.getCount() == 0);
+        } finally {
+            gate.release();
+        }
+        assertThat(publisher.join(LIMIT)).isTrue();
+    }
+
+    @Test
+    void takesACheckedExceptionForAnOutage() {
+        onDial.add(new java.net.ConnectException("Connection refused"));
+
+        coordinator.start();
+
+        assertThat(context.reporter().healths())
+                .first()
+                .asString()
+                .contains("Connection refused")
+                .doesNotContain("fault of the program");
+    }
+
+    @Test
     void closesAlthoughItsLinkThrows() {
         Link rude = new Link() {
             @Override
