@@ -70,7 +70,7 @@ public record AdminMethod(
                     "made the data of node {node} the cluster's"),
             read(
                     "x:Account/get",
-                    "A page of the accounts whose address or alias has the text, with what they take and may take. With ids, at most 50, it gives those accounts instead. With local it does not ask the others whether this node knows all.",
+                    "A page of the accounts whose address or alias has the text, with what they take and may take, and the accounts that are shared with them. With ids, at most 50, it gives those accounts instead. With local it does not ask the others whether this node knows all.",
                     "{\"text\":\"@example.org\",\"limit\":100,\"local\":false}",
                     "from",
                     "ids"),

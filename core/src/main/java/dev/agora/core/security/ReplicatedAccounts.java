@@ -107,6 +107,7 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
                 account.storage().octets(),
                 account.storage().quota(),
                 role(reads, account.id()),
+                Shares.of(reads, account.id()),
                 AccountState.of(reads, account));
     }
 
@@ -151,6 +152,9 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
                 + " characters";
     }
 
+    /** Another account that a user may use, by its address. */
+    public record Share(String address, Sharing sharing) {}
+
     /** The access that another user has to an account. */
     public enum Sharing {
         /** No access. */
@@ -179,10 +183,12 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
             long octets,
             long quota,
             AdminRole role,
+            List<Share> shares,
             String state) {
-        /** Copies the list. */
+        /** Copies the lists. */
         public Account {
             aliases = List.copyOf(aliases);
+            shares = List.copyOf(shares);
         }
     }
 }

@@ -166,7 +166,7 @@ final class AccountCommand extends CommandGroup {
     }
 
     private static String table(JsonNode result) {
-        TextTable table = new TextTable("ID", "ADDRESS", "STATE", "ROLE", "MAIL", "QUOTA", "ALIASES");
+        TextTable table = new TextTable("ID", "ADDRESS", "STATE", "ROLE", "MAIL", "QUOTA", "ALIASES", "MAY USE");
         for (JsonNode account : result) {
             table.row(
                     account.path("id").asText(),
@@ -177,9 +177,18 @@ final class AccountCommand extends CommandGroup {
                     account.path("quota").asLong() == 0
                             ? "none"
                             : Quantities.sizeText(account.path("quota").asLong()),
-                    aliases(account));
+                    aliases(account),
+                    shares(account));
         }
         return table.text();
+    }
+
+    private static String shares(JsonNode account) {
+        return account.path("shares")
+                .valueStream()
+                .map(share -> share.path("address").asText()
+                        + (share.path("sharing").asText().equals("READ") ? " (read-only)" : ""))
+                .collect(Collectors.joining(", "));
     }
 
     private static String aliases(JsonNode account) {

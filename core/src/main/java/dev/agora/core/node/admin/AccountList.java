@@ -1,6 +1,7 @@
 package dev.agora.core.node.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
@@ -72,6 +73,11 @@ record AccountList(ReplicatedAccounts accounts) {
                 .put("role", account.role().word())
                 .put("state", account.state());
         account.aliases().forEach(row.putArray("aliases")::add);
+        ArrayNode shares = row.putArray("shares");
+        account.shares()
+                .forEach(share -> shares.addObject()
+                        .put("address", share.address())
+                        .put("sharing", share.sharing().name()));
         return row;
     }
 }

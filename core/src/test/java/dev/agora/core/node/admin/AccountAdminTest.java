@@ -91,6 +91,19 @@ class AccountAdminTest {
     }
 
     @Test
+    void listsAShareUntilItsOwnerIsDeleted() throws AdminException {
+        ObjectNode bob = JsonNodeFactory.instance.objectNode();
+        bob.putArray("ids").add(addBob().value());
+        share(ADA, "READ");
+
+        assertThat(new AccountList(node.accounts).get(bob).at("/list/0/shares"))
+                .hasToString("[{\"address\":\"" + ADA + "\",\"sharing\":\"READ\"}]");
+
+        call("delete", read());
+        assertThat(new AccountList(node.accounts).get(bob).at("/list/0/shares")).hasToString("[]");
+    }
+
+    @Test
     void refusesToDeleteAnAccountByItsAlias() throws AdminException {
         call("setAlias", read());
 
