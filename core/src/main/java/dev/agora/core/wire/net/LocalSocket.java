@@ -1,5 +1,6 @@
 package dev.agora.core.wire.net;
 
+import dev.agora.core.runtime.Repeats;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -34,6 +35,7 @@ public final class LocalSocket implements AutoCloseable {
     private final int most;
     private final Service service;
     private final Set<SocketChannel> connections = ConcurrentHashMap.newKeySet();
+    private final Repeats refusals = new Repeats(Duration.ofSeconds(10));
 
     /** Serves one connection, which is closed when this returns. */
     @FunctionalInterface
@@ -115,7 +117,10 @@ public final class LocalSocket implements AutoCloseable {
             try {
                 SocketChannel connection = listener.accept();
                 if (connections.size() >= most) {
-                    log.warn("{} has {} connections, one more is refused", place, most);
+                    long times = refusals.next();
+                    if (times > 0) {
+                        log.warn("{} has {} connections, so {} more were refused", place, most, times);
+                    }
                     connection.close();
                     continue;
                 }

@@ -12,6 +12,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
@@ -448,7 +449,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             if (event instanceof SslHandshakeCompletionEvent completion) {
                 if (!completion.isSuccess()) {
-                    log.debug("connection {} of {}: no TLS, {}", id, peer(), String.valueOf(completion.cause()));
+                    log.debug("connection {} of {}: no TLS, {}", id, peer(), words(completion.cause()));
                     cut();
                 } else if (waitsForTls) {
                     post(protocol::opened);
@@ -463,11 +464,16 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
             // A DecoderException wraps what a decoder has thrown. Without a cause, it reports bad input.
             Throwable reason = cause instanceof DecoderException ? cause.getCause() : cause;
             if (reason == null || reason instanceof IOException) {
-                log.debug("connection {} ends: {}", id, cause.toString());
+                log.debug("connection {} ends: {}", id, words(reason == null ? cause : reason));
             } else {
                 bugs.accept(reason);
             }
             cut();
+        }
+
+        /** With the JDK's TLS, Netty quotes all that a client has sent in clear, its password too. */
+        private static String words(Throwable failure) {
+            return failure instanceof NotSslRecordException ? "it does not speak TLS" : String.valueOf(failure);
         }
     }
 }

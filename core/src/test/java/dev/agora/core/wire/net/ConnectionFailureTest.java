@@ -4,21 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.WallClock;
+import dev.agora.spi.TlsMaterial;
 import dev.agora.spi.tck.LogLines;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** A bug that ends a connection is logged as an error, and a client's mistake is not. */
 final class ConnectionFailureTest {
@@ -62,6 +74,33 @@ final class ConnectionFailureTest {
         }
 
         assertThat(reports()).isEmpty();
+    }
+
+    /** The JDK's TLS serves where BoringSSL does not load. */
+    @Test
+    void logsNothingOfWhatAClientHasSentInClear() throws IOException {
+        TlsMaterial made = SelfSigned.certificate(List.of("mail.example"), WallClock.system(), RandomSource.secure());
+        SslContext jdks = SslContextBuilder.forServer(stream(made.chainPem()), stream(made.privateKeyPem()))
+                .sslProvider(SslProvider.JDK)
+                .build();
+        byte[] login = "a LOGIN ann sesame\r\n".getBytes(StandardCharsets.US_ASCII);
+        Logger logger = (Logger) LoggerFactory.getLogger(NettyConnection.class);
+        logger.setLevel(Level.DEBUG);
+        try (LogLines lines = new LogLines(NettyConnection.class.getName());
+                TcpServer server = start(() -> Optional.of(jdks), Echo::new);
+                Socket client = connect(server)) {
+            client.getOutputStream().write(login);
+
+            await().atMost(Duration.ofSeconds(30)).until(() -> lines.has(" ends: "));
+            assertThat(lines.all())
+                    .noneMatch(line -> line.contains(HexFormat.of().formatHex(login)));
+        } finally {
+            logger.setLevel(null);
+        }
+    }
+
+    private static InputStream stream(String text) {
+        return new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII));
     }
 
     private List<String> reports() {
