@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Runs a node in this process until it stops or the process is told to end. */
@@ -26,6 +27,8 @@ final class Serving {
     private static final int RESTART_TRIES = 30;
 
     private static final Duration RESTART_PAUSE = Duration.ofSeconds(2);
+
+    private static final Duration TELLING_LIMIT = Duration.ofSeconds(3);
 
     private final Environment environment;
     private final NodeStarter starter;
@@ -49,8 +52,21 @@ final class Serving {
                 return coordinator.refusals(config);
             }));
         } catch (CommandFailure failure) {
-            environment.err().println("agora: " + failure.getMessage());
+            tell(failure.getMessage());
             return failure.exitCode();
+        }
+    }
+
+    /** The process must end even when nobody reads its standard error. */
+    private void tell(@Nullable String lastWords) {
+        Thread telling = Thread.ofPlatform()
+                .daemon()
+                .name("last-words")
+                .start(() -> environment.err().println("agora: " + lastWords));
+        boolean wasInterrupted = Thread.interrupted();
+        var _ = Deadline.endsWithin(TELLING_LIMIT, telling);
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -122,7 +138,7 @@ final class Serving {
         Thread closing = Thread.ofPlatform().daemon().name("closing").start(node::close);
         boolean isClosed = Deadline.endsWithin(limit, closing);
         if (!isClosed && !Thread.currentThread().isInterrupted()) {
-            environment.err().println("agora: the node did not stop within " + limit.toSeconds() + " s and is ended");
+            tell("the node did not stop within " + limit.toSeconds() + " s and is ended");
         }
         return isClosed;
     }

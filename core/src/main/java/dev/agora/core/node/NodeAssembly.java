@@ -162,10 +162,11 @@ public final class NodeAssembly {
         closing.add("coordinator threads", threads);
         ClusterBus bus = closing.add("bus", bus(replication, boot, directory));
         HostPort listening = BusPort.listening(busAddress, cluster.bindAddr());
-        Reception reception = new Reception(membership, serve(replication, bus, tls, listening, node), node);
+        Listeners listeners = serve(replication, bus, tls, listening, node);
         HostPort bound = raft.address(cluster.advertiseAddr());
         membership.describe(now -> now.withRpc(bound));
         closing.add("membership announcement", membership::stop);
+        closing.add("client ports", listeners::stopListening);
         closing.add("leadership", () -> raft.handOver(_ -> true)); // First, while it still takes the others' writes.
         alarms.started().ifPresent(reason -> {
             throw new IllegalStateException(reason);
@@ -173,7 +174,7 @@ public final class NodeAssembly {
         raft.removal().thenAccept(by -> alarms.removedMeanwhile(by, membership));
         rows.standInForLog(relay);
         rows.remote().ifPresent(remote -> remote.wentBack().thenAccept(node::startsAgain));
-        raft.readiness().listen(reception::changed);
+        raft.readiness().listen(new Reception(membership, listeners, node)::changed);
         return node;
     }
 

@@ -84,6 +84,31 @@ class ServingTest {
         assertThat(starts).hasValue(1);
     }
 
+    @Test
+    void endsAlthoughNobodyReadsItsLastWords(@TempDir Path folder) {
+        CompletableFuture<Void> reader = new CompletableFuture<>();
+        PrintStream unread = new PrintStream(
+                new OutputStream() {
+                    @Override
+                    public void write(int octet) {
+                        reader.join();
+                    }
+                },
+                true,
+                StandardCharsets.UTF_8);
+        Environment environment =
+                new Environment(Map.of(), folder, InputStream.nullInputStream(), unread, unread, false);
+        Serving serving = new Serving(environment, _ -> new Failed(Optional.of("why"), false));
+
+        try {
+            assertThat(CompletableFuture.supplyAsync(() -> serving.run(List.of())))
+                    .succeedsWithin(Duration.ofSeconds(30))
+                    .isEqualTo(1);
+        } finally {
+            reader.complete(null);
+        }
+    }
+
     private record Hanging(boolean isToStartAgain, CompletableFuture<Void> disk) implements RunningNode {
         @Override
         public void awaitStop() {}

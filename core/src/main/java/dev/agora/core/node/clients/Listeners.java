@@ -96,6 +96,13 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
         pushers.open();
     }
 
+    /** Takes no new client. Closing them one after another may take seconds, in which the last one would else take more. */
+    public void stopListening() {
+        lmtp.stopListening();
+        imap.stopListening();
+        jmap.stopListening();
+    }
+
     /** Cuts the connections of addresses that are not admitted any more. */
     public void expel() {
         lmtp.expel();

@@ -57,6 +57,8 @@ public class TcpServer implements AutoCloseable {
     private final Repeats bugs = new Repeats(Duration.ofSeconds(10));
     private final AtomicLong ids = new AtomicLong();
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    /** Published to the event loops, and to who starts the server. */
+    private volatile boolean isStopping;
     /** Published to the event loops. */
     private volatile PeerGate gate = PeerGate.open();
     /** Published to the event loops. */
@@ -116,8 +118,7 @@ public class TcpServer implements AutoCloseable {
                     .awaitUninterruptibly();
             if (future.isSuccess()) {
                 bound.put(listener.name(), future.channel());
-                if (isClosed
-                        .get()) { // The node stops while it opens; whichever of the two comes second closes the port.
+                if (isStopping) { // The node stops while it opens; whichever of the two comes second closes the port.
                     future.channel().close().awaitUninterruptibly(GOODBYE.toMillis());
                     return;
                 }
@@ -166,13 +167,19 @@ public class TcpServer implements AutoCloseable {
         return connections.size();
     }
 
+    /** Takes no new client, for good; those who are connected go on. Idempotent. */
+    public void stopListening() {
+        isStopping = true;
+        bound.values().forEach(channel -> channel.close().awaitUninterruptibly(GOODBYE.toMillis()));
+    }
+
     /** Stops listening, says goodbye to the clients and cuts those that have not gone within two seconds. Their handlers have one more to end what they write. Idempotent. */
     @Override
     public void close() {
         if (!isClosed.compareAndSet(false, true)) {
             return;
         }
-        bound.values().forEach(channel -> channel.close().awaitUninterruptibly(GOODBYE.toMillis()));
+        stopListening();
         connections.forEach(NettyConnection::shutdown);
         long deadline = ticker.nanos() + GOODBYE.toNanos();
         for (NettyConnection connection : connections) {
@@ -272,7 +279,7 @@ public class TcpServer implements AutoCloseable {
 
     /** Counts a connection until it closes; refuses it when it is one too many. */
     private Optional<Guests.Stay> count(ListenerConfig listener, SocketChannel channel, Peer peer) {
-        Optional<Guests.Stay> stay = isClosed.get() ? Optional.empty() : guests.begin(peer);
+        Optional<Guests.Stay> stay = isStopping ? Optional.empty() : guests.begin(peer);
         stay.ifPresentOrElse(
                 counted -> channel.closeFuture().addListener(closed -> counted.end()),
                 () -> refuse(listener, channel, peer));
@@ -280,7 +287,7 @@ public class TcpServer implements AutoCloseable {
     }
 
     private void refuse(ListenerConfig listener, SocketChannel channel, Peer peer) {
-        long times = isClosed.get() ? 0 : refusals.next();
+        long times = isStopping ? 0 : refusals.next();
         if (times > 0) {
             log.warn(
                     "{}: {} connections were refused, the last one of {}: {} are open, which are the most that this node or that address may have",

@@ -13,6 +13,7 @@ import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ref.WeakReference;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -155,6 +156,25 @@ final class TcpServerTest {
         try (TcpServer server = new TcpServer(
                 "test", List.of(foreign), limits(1), TlsContextSource.none(), Greeting::new, "", Ticker.system())) {
             assertThatThrownBy(server::start).hasMessageContaining("belongs to this machine");
+        }
+    }
+
+    @Test
+    void keepsItsClientsWhenItStopsListening() throws IOException {
+        try (TcpServer server = server(0, true, 10)) {
+            server.start();
+            int port = server.boundPort("test").orElseThrow();
+            try (Socket client = connect(server)) {
+                assertThat(client.getInputStream().read()).isEqualTo('h');
+
+                server.stopListening();
+
+                await().atMost(Duration.ofSeconds(30))
+                        .untilAsserted(() -> assertThatThrownBy(
+                                        () -> new Socket(InetAddress.getLoopbackAddress(), port).close())
+                                .isInstanceOf(ConnectException.class));
+                assertThat(server.connections()).isOne();
+            }
         }
     }
 
