@@ -85,7 +85,7 @@ export default {
     const [status, accounts, passwords] = await callAll(['x:Cluster/get'], ['x:Account/get', { ...asked, local: true }], ...(address ? [['x:AppPassword/get', { address, local: true }]] : []));
     const isLater = isSought && accounts.next && !accounts.list.some(account => account.address === address);
     isSought = false;
-    if (!isLater) return [Object.assign(accounts, { asked }), new Map([[address, passwords]]), status];
+    if (!isLater) return [Object.assign(accounts, { asked }), new Map([[address, passwords]]), status]; // The frame reads the status.
     pager.begin(address);
     return this.load();
   },
