@@ -124,8 +124,8 @@ export default {
       <div class="wide"><table class="stacked">
         <thead><tr><th>Address</th><th>May</th><th class="num">Mail</th><th class="num">Quota</th><th>Also</th><th></th></tr></thead>
         <tbody>${repeat(accounts.list, account => account.address, account => html`<tr>
-          <td class="whole">${account.address}</td><td data-name="May">${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'read mail', viewer: 'see this interface', admin: 'administer' }[account.role]}
-            ${account.shares?.map(({ address, sharing }) => html`<br><small>${sharing === 'READ' ? 'read' : 'read and change'} ${address}</small>`)}</td>
+          <td class="whole">${account.address}</td><td data-name="May"><div>${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'read mail', viewer: 'see this interface', admin: 'administer' }[account.role]}
+            ${account.shares?.map(({ address, sharing }) => html`<br><small>${sharing === 'READ' ? 'read' : 'read and change'} ${address}</small>`)}</div></td>
           <td class="num" data-name="Mail">${size(account.octets)}</td><td class="num" data-name="Quota">${account.quota === 0 ? 'none' : size(account.quota)}</td><td data-name=${account.aliases.length === 0 ? nothing : 'Also'}>${account.aliases.join(', ')}</td>
           <td class="do"><button id="thing-${encodeURIComponent(account.address)}" aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>${mayChange ? 'Change' : 'App passwords'}</button></td></tr>
           ${open === account.address ? html`<tr class="open"><td class="whole" colspan="6"><div class="tools" @input=${({ target }) => { if (!target.closest('.keys')) basis ??= account; }}>
