@@ -2,6 +2,8 @@ package dev.agora.core.security;
 
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.Writes;
+import dev.agora.core.mail.objects.AccountAccess;
+import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.DomainSpelling;
@@ -107,7 +109,7 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
                 account.storage().octets(),
                 account.storage().quota(),
                 role(reads, account.id()),
-                Shares.of(reads, account.id()),
+                MailObjects.sharedWith(reads, account.id()),
                 AccountState.of(reads, account));
     }
 
@@ -152,9 +154,6 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
                 + " characters";
     }
 
-    /** Another account that a user may use, by its address. */
-    public record Share(String address, Sharing sharing) {}
-
     /** The access that another user has to an account. */
     public enum Sharing {
         /** No access. */
@@ -183,7 +182,7 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
             long octets,
             long quota,
             AdminRole role,
-            List<Share> shares,
+            List<AccountAccess> shares,
             String state) {
         /** Copies the lists. */
         public Account {

@@ -7,9 +7,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Reason;
-import dev.agora.core.security.ReplicatedAccounts.Share;
 import dev.agora.core.security.ReplicatedAccounts.Sharing;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
@@ -20,17 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists, grants and withdraws a user's access to another account. May block. Safe for all threads. */
+/** Grants and withdraws a user's access to another account. May block. Safe for all threads. */
 record Shares(Store store, OperationWriter writer) {
-    /** The accounts of others that a user may use. */
-    static List<Share> of(MailReads reads, AccountId user) {
-        return reads.objects(user, ObjectKind.SHARED_ACCOUNT).stream()
-                .map(object -> SharedAccount.decode(object.value()))
-                .flatMap(shared -> reads.account(shared.owner()).stream()
-                        .map(owner -> new Share(owner.address(), shared.isReadOnly() ? Sharing.READ : Sharing.WRITE)))
-                .toList();
-    }
-
     /** Sets what a user may do with an account. The store has caught up. */
     WriteResult<AccountId> set(StoredAccount owner, StoredAccount user, Sharing sharing) {
         String address = owner.address();

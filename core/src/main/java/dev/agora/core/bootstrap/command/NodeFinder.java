@@ -33,7 +33,6 @@ final class NodeFinder {
     private static final Path SETTINGS_OF_THE_SYSTEM = Path.of("/etc/agora/agora.toml");
 
     private final Environment environment;
-    private final Path below;
     private final Path ofTheSystem;
 
     NodeFinder(Environment environment) {
@@ -42,7 +41,6 @@ final class NodeFinder {
 
     NodeFinder(Environment environment, Path ofTheSystem) {
         this.environment = environment;
-        this.below = environment.workingDirectory().resolve(BELOW);
         this.ofTheSystem = ofTheSystem;
     }
 
@@ -97,7 +95,7 @@ final class NodeFinder {
         List<Path> folders = folders();
         List<Path> running = folders.stream().filter(AdminClient::isRunning).toList();
         if (running.isEmpty()) {
-            return ofTheSystem(folders);
+            return whenNoneRuns(folders);
         }
         if (running.size() > 1) {
             String choices = String.join(
@@ -116,7 +114,7 @@ final class NodeFinder {
     }
 
     /** A command for a node that has stopped must not reach another cluster. */
-    private Path ofTheSystem(List<Path> folders) {
+    private Path whenNoneRuns(List<Path> folders) {
         if (!Files.isDirectory(ofTheSystem)) {
             throw new CommandFailure(
                     "no node runs below ./" + BELOW + "; start one, or name its directory by --data.path");
@@ -166,6 +164,7 @@ final class NodeFinder {
 
     /** {@code ./data} and the folders in it. */
     private List<Path> folders() {
+        Path below = environment.workingDirectory().resolve(BELOW);
         if (!Files.isDirectory(below)) {
             return List.of();
         }

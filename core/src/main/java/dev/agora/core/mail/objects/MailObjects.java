@@ -24,12 +24,12 @@ import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Reason;
 import dev.agora.core.model.Uid;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.OperationResult;
-import dev.agora.core.store.row.StoredObject;
 import dev.agora.core.store.write.OperationWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,14 +81,18 @@ public final class MailObjects {
         return store.read(reads -> {
             List<AccountAccess> accounts = new ArrayList<>();
             reads.account(user).ifPresent(own -> accounts.add(new AccountAccess(user, own.address(), true, false)));
-            for (StoredObject stored : reads.objects(user, ObjectKind.SHARED_ACCOUNT)) {
-                SharedAccount shared = SharedAccount.decode(stored.value());
-                reads.account(shared.owner())
-                        .ifPresent(owner -> accounts.add(
-                                new AccountAccess(owner.id(), owner.address(), false, shared.isReadOnly())));
-            }
+            accounts.addAll(sharedWith(reads, user));
             return accounts;
         });
+    }
+
+    /** The accounts that others share with a user. */
+    public static List<AccountAccess> sharedWith(MailReads reads, AccountId user) {
+        return reads.objects(user, ObjectKind.SHARED_ACCOUNT).stream()
+                .map(stored -> SharedAccount.decode(stored.value()))
+                .flatMap(shared -> reads.account(shared.owner()).stream()
+                        .map(owner -> new AccountAccess(owner.id(), owner.address(), false, shared.isReadOnly())))
+                .toList();
     }
 
     /** A message's bytes; those of a large one are not loaded. Waits a while when they are fetched from another node. */

@@ -11,6 +11,7 @@ import dev.agora.core.model.Listing;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.security.ReplicatedAccounts.Account;
+import dev.agora.core.security.ReplicatedAccounts.Sharing;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,8 +77,8 @@ record AccountList(ReplicatedAccounts accounts) {
         ArrayNode shares = row.putArray("shares");
         account.shares()
                 .forEach(share -> shares.addObject()
-                        .put("address", share.address())
-                        .put("sharing", share.sharing().name()));
+                        .put("address", share.name())
+                        .put("sharing", (share.isReadOnly() ? Sharing.READ : Sharing.WRITE).name()));
         return row;
     }
 }
