@@ -88,6 +88,17 @@ class KafkaCoordinatorTckTest extends CoordinatorTck {
                         broker.tls(),
                         "tlsCa"),
                 KitMistake.of(
+                        What.SERVER_NAME,
+                        Map.of(
+                                "brokers",
+                                broker.tls().replace("127.0.0.1", "localhost"),
+                                "securityProtocol",
+                                "SSL",
+                                "tlsCa",
+                                broker.authority().issue("node").trustedPem()),
+                        "localhost",
+                        "connect by a name it is made out to"),
+                KitMistake.of(
                                 What.RIGHTS,
                                 broker.saslSettings(TestBroker.OTHER_USER, TestBroker.PASSWORD),
                                 broker.sasl(),

@@ -21,22 +21,21 @@ import org.junit.jupiter.api.io.TempDir;
 class NatsCoordinatorTckTest extends CoordinatorTck {
     private static final int ABSENT = TestContext.freePort();
     private static final String WRONG = "kit-password-of-a-stranger";
+    private static final TlsMaterial OWN = new TestAuthority("ours").issue("server");
+    private static final TlsMaterial STRANGER = new TestAuthority("another").issue("stranger");
 
     @TempDir
     private static Path folder;
 
     private static NatsKitServer server;
     private static NatsServer encrypted;
-    private static TlsMaterial stranger;
 
     @BeforeAll
     static void startServers() throws Exception {
         server = NatsKitServer.create();
         server.start();
-        TlsMaterial own = new TestAuthority("ours").issue("server");
-        stranger = new TestAuthority("another").issue("stranger");
-        Path chain = file("chain", own.chainPem());
-        Path key = file("key", own.privateKeyPem());
+        Path chain = file("chain", OWN.chainPem());
+        Path key = file("key", OWN.privateKeyPem());
         encrypted = NatsServer.running(
                 "tls { cert_file: \"" + chain + "\", key_file: \"" + key + "\", timeout: 10 }", chain, key);
     }
@@ -79,9 +78,20 @@ class NatsCoordinatorTckTest extends CoordinatorTck {
                         .hiding(WRONG),
                 KitMistake.of(
                         What.CERTIFICATE,
-                        Map.of("addresses", encrypted.address(), "useTls", "true", "tlsCa", stranger.trustedPem()),
+                        Map.of("addresses", encrypted.address(), "useTls", "true", "tlsCa", STRANGER.trustedPem()),
                         encrypted.address(),
                         "tlsCa"),
+                KitMistake.of(
+                        What.SERVER_NAME,
+                        Map.of(
+                                "addresses",
+                                "localhost:" + encrypted.port(),
+                                "useTls",
+                                "true",
+                                "tlsCa",
+                                OWN.trustedPem()),
+                        "localhost",
+                        "connect by a name it is made out to"),
                 KitMistake.of(What.RIGHTS, server.settings("mute", NatsKitServer.PASSWORD), "stwt.agora")
                         .hiding(NatsKitServer.PASSWORD));
     }

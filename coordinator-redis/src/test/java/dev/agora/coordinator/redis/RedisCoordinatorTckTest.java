@@ -22,10 +22,11 @@ class RedisCoordinatorTckTest extends CoordinatorTck {
     private static final int ABSENT = TestContext.freePort();
     private static final String PASSWORD = "kit-password-of-redis";
     private static final String WRONG = "kit-password-of-a-stranger";
+    private static final TlsMaterial OWN = new TestAuthority("ours").issue("server");
+    private static final TlsMaterial STRANGER = new TestAuthority("another").issue("client");
     private static RedisProcess process = RedisProcess.at(1);
     private static RedisProcess encrypted = RedisProcess.at(1);
     private static RedisKitServer server = new RedisKitServer("", List.of(), null);
-    private static TlsMaterial stranger = new TlsMaterial("", "", "");
 
     @TempDir
     private static Path folder = Path.of("");
@@ -38,12 +39,10 @@ class RedisCoordinatorTckTest extends CoordinatorTck {
                 "--requirepass", PASSWORD, "--user", "deaf", "on", ">" + PASSWORD, "+@all", "&other");
         server = new RedisKitServer(
                 Integer.toString(process.port()), List.of(process), port -> login(port, "default", PASSWORD));
-        TlsMaterial own = new TestAuthority("ours").issue("server");
-        stranger = new TestAuthority("another").issue("client");
         encrypted = RedisProcess.tls(
-                file("ca.pem", own.trustedPem()),
-                file("server.pem", own.chainPem()),
-                file("server.key", own.privateKeyPem()));
+                file("ca.pem", OWN.trustedPem()),
+                file("server.pem", OWN.chainPem()),
+                file("server.key", OWN.privateKeyPem()));
     }
 
     @AfterAll
@@ -84,9 +83,14 @@ class RedisCoordinatorTckTest extends CoordinatorTck {
                         .hiding(WRONG),
                 KitMistake.of(
                         What.CERTIFICATE,
-                        Map.of("url", "rediss://127.0.0.1:" + encrypted.port(), "tlsCa", stranger.trustedPem()),
+                        Map.of("url", "rediss://127.0.0.1:" + encrypted.port(), "tlsCa", STRANGER.trustedPem()),
                         Integer.toString(encrypted.port()),
                         "tlsCa"),
+                KitMistake.of(
+                        What.SERVER_NAME,
+                        Map.of("url", "rediss://localhost:" + encrypted.port(), "tlsCa", OWN.trustedPem()),
+                        "localhost port " + encrypted.port(),
+                        "connect by a name it is made out to"),
                 KitMistake.of(
                                 What.RIGHTS,
                                 login(process.port(), "deaf", PASSWORD),

@@ -16,11 +16,10 @@ final class RedisMistakes implements AutoCloseable {
 
     private final int absent = TestContext.freePort();
     private final RedisProcess encrypted;
-    private final TlsMaterial stranger;
+    private final TlsMaterial own = new TestAuthority("ours").issue("server");
+    private final TlsMaterial stranger = new TestAuthority("another").issue("client");
 
     RedisMistakes(Path folder) throws Exception {
-        TlsMaterial own = new TestAuthority("ours").issue("server");
-        stranger = new TestAuthority("another").issue("client");
         encrypted = RedisProcess.tls(
                 Files.writeString(folder.resolve("ca.pem"), own.trustedPem()),
                 Files.writeString(folder.resolve("server.pem"), own.chainPem()),
@@ -39,6 +38,11 @@ final class RedisMistakes implements AutoCloseable {
                         Map.of("urls", "rediss://127.0.0.1:" + encrypted.port(), "tlsCa", stranger.trustedPem()),
                         Integer.toString(encrypted.port()),
                         "tlsCa"),
+                KitMistake.of(
+                        What.SERVER_NAME,
+                        Map.of("urls", "rediss://localhost:" + encrypted.port(), "tlsCa", own.trustedPem()),
+                        "localhost port " + encrypted.port(),
+                        "connect by a name it is made out to"),
                 KitMistake.of(What.RIGHTS, login(urls, "deaf"), "stwt.agora", "NOPERM")
                         .hiding(SECRET));
     }

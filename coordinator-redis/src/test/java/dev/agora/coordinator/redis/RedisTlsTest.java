@@ -66,23 +66,6 @@ class RedisTlsTest {
     }
 
     @Test
-    void aServerWithAnotherNameIsRefused() {
-        refusesToStart(
-                PROVIDER,
-                quick(
-                        "url",
-                        secure().replace("127.0.0.1", "localhost"),
-                        "tlsCa",
-                        client.trustedPem(),
-                        "tlsCertificate",
-                        client.chainPem(),
-                        "tlsKey",
-                        client.privateKeyPem()),
-                "localhost port " + server.port(),
-                "connect by a name it is made out to");
-    }
-
-    @Test
     void aServerWhoseCertificateExpiredIsRefusedWithItsDay() throws IOException {
         Instant yesterday = Instant.now().minus(Duration.ofDays(1));
         TlsMaterial old = new DatedAuthority().issue(yesterday.minus(Duration.ofDays(9)), yesterday);

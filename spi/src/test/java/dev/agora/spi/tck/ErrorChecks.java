@@ -63,6 +63,17 @@ interface ErrorChecks extends KitChecks {
         }
     }
 
+    /** Few client libraries check the name by themselves. Without it, any owner of a trusted certificate gets the passwords. */
+    @Test
+    @MendedBy("mistakes() of the kit, kind SERVER_NAME")
+    default void aCertificateOfAnotherNameIsAConfigError() {
+        List<KitMistake> mistakes = of(What.SERVER_NAME);
+        if (!bench().kit().server().isNone()) {
+            requireNoneFor(mistakes, AddressProperties.tls(bench().table()), "SERVER_NAME");
+        }
+        mistakes.forEach(mistake -> judge(mistake, List.of()));
+    }
+
     @Test
     @MendedBy("mistakes() of the kit, kind RIGHTS")
     default void missingRightsAreAConfigError() {
@@ -112,8 +123,8 @@ interface ErrorChecks extends KitChecks {
         }
         switch (mistake.what()) {
             case ADDRESS, OTHER_SERVER -> assertThat(thrown.kind()).isIn(Kind.TRANSIENT, Kind.CONFIG);
-            case CREDENTIALS, RIGHTS, CONTRADICTION -> assertThat(thrown.kind()).isEqualTo(Kind.CONFIG);
-            case CERTIFICATE -> assertThat(thrown.kind()).isEqualTo(Kind.CONFIG);
+            case CREDENTIALS, CERTIFICATE, SERVER_NAME, RIGHTS, CONTRADICTION ->
+                assertThat(thrown.kind()).isEqualTo(Kind.CONFIG);
         }
     }
 

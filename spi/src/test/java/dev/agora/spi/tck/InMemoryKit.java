@@ -55,6 +55,8 @@ public abstract class InMemoryKit extends CoordinatorTck {
                 KitMistake.of(What.CREDENTIALS, Map.of("password", WRONG), "in-memory", "***", "property password")
                         .hiding(WRONG),
                 KitMistake.of(What.CERTIFICATE, with("authority", "unknown"), "in-memory", "'unknown'", "authority"),
+                KitMistake.of(
+                        What.SERVER_NAME, with("address", InMemoryGuard.ALIAS), InMemoryGuard.ALIAS, "made out to"),
                 KitMistake.of(What.RIGHTS, with("account", "stranger"), "'stranger'", "stwt.agora", "grant it")
                         .hiding(PASSWORD));
     }

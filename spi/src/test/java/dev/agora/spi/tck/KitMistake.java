@@ -27,8 +27,13 @@ public record KitMistake(
         OTHER_SERVER,
         /** An account, password, token or key that is refused: CONFIG. */
         CREDENTIALS,
-        /** A certificate that is not trusted, has ended, or names somebody else: CONFIG. */
+        /** A certificate that is not trusted, or has ended: CONFIG. */
         CERTIFICATE,
+        /**
+         * A server whose certificate is trusted, but made out to another name than the one in the settings: CONFIG. Dial
+         * {@code localhost} for it, since {@link TestAuthority} signs for 127.0.0.1 only.
+         */
+        SERVER_NAME,
         /** An account that signs in but lacks a right that the coordinator needs, on the topic or a database, say: CONFIG. */
         RIGHTS,
         /** Settings that contradict each other: CONFIG. */

@@ -13,10 +13,10 @@ import dev.agora.spi.tck.fault.Forwarding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Mistakes of operators that are hidden, misnamed or told to everybody; tables that mislead. */
 final class ErrorFaults {
@@ -42,7 +42,11 @@ final class ErrorFaults {
                 Fault.inContext(
                         "trusts every certificate",
                         "anUntrustedCertificateIsAConfigErrorOrNamed",
-                        ErrorFaults::trusting),
+                        (context, maker) -> maker.apply(keeping(context, "address", "password"))),
+                Fault.inContext(
+                        "checks who signed a certificate, but not its name",
+                        "aCertificateOfAnotherNameIsAConfigError",
+                        (context, maker) -> maker.apply(keeping(context, "authority", "password"))),
                 Fault.inTable(
                         "does not mark its password as secret",
                         EXPLAINED,
@@ -149,17 +153,18 @@ final class ErrorFaults {
         };
     }
 
-    private static Coordinator trusting(CoordinatorContext context, Function<CoordinatorContext, Coordinator> maker) {
-        CoordinatorSettings any = CoordinatorSettings.of(
+    /** The context with the defaults in place of all settings but {@code keys}, so that no other mistake is noticed. */
+    private static CoordinatorContext keeping(CoordinatorContext context, String... keys) {
+        CoordinatorSettings kept = CoordinatorSettings.of(
                 new InMemoryProvider().properties(),
-                Map.of("password", context.settings().text("password").orElse("")));
-        BiFunction<CoordinatorContext, CoordinatorSettings, CoordinatorContext> with =
-                (real, settings) -> new ForwardingContext(real) {
-                    @Override
-                    public CoordinatorSettings settings() {
-                        return settings;
-                    }
-                };
-        return maker.apply(with.apply(context, any));
+                Stream.of(keys)
+                        .collect(Collectors.toMap(
+                                key -> key, key -> context.settings().text(key).orElse(""))));
+        return new ForwardingContext(context) {
+            @Override
+            public CoordinatorSettings settings() {
+                return kept;
+            }
+        };
     }
 }
