@@ -43,7 +43,7 @@ public final class AccountEditor {
 
     /** Sets the password. */
     public WriteResult<AccountId> setPassword(String password) {
-        return accounts.withHash(address, password, hash -> change(_ -> new Command.SetPassword(address, hash)));
+        return accounts.withHash(password, hash -> change(_ -> new Command.SetPassword(address, hash)));
     }
 
     /** Lets the account log in, or no longer: its sessions end on all nodes. It keeps its password, and mail still comes to it. */
@@ -58,12 +58,8 @@ public final class AccountEditor {
 
     /** Gives the account another address by which it gets mail and logs in, or takes it away. */
     public WriteResult<AccountId> setAlias(String alias, boolean isPresent) {
-        if (isPresent && !ReplicatedAccounts.isAddress(alias)) {
-            return new WriteResult.Refused<>(Reason.INVALID, ReplicatedAccounts.notAnAddress(alias));
-        }
-        return accounts.takenSpelling(alias, address)
-                .filter(_ -> isPresent)
-                .orElseGet(() -> change(_ -> new Command.SetAlias(address, LinearText.lower(alias), isPresent)));
+        Optional<WriteResult<AccountId>> refusal = isPresent ? accounts.refusal(alias, address) : Optional.empty();
+        return refusal.orElseGet(() -> change(_ -> new Command.SetAlias(address, LinearText.lower(alias), isPresent)));
     }
 
     /** Gives the account a role in the administration, or takes it away. */

@@ -39,7 +39,7 @@ final class Mistakes {
     }
 
     void failed(AddressRange client, String name) {
-        if (name.length() <= ReplicatedAccounts.MAX_ADDRESS_CHARACTERS) { // A longer name never logs in.
+        if (name.length() <= NewAddress.MAX_OCTETS) { // A longer name never logs in.
             failed.merge(ClientLogin.of(client, name), 1L, Long::sum);
         }
     }

@@ -16,11 +16,12 @@ import java.util.Optional;
 public record NamedAccounts(Store store, OperationWriter writer) {
     /** The account whose own address this is, in any case of letters, as the cluster has acknowledged it. */
     public WriteResult<StoredAccount> find(String named) {
-        if (!writer.catchUp()) {
-            return new WriteResult.Unavailable<>("this node cannot confirm with the others which accounts there are;"
-                    + " 'agora cluster status' says why");
-        }
-        return findHere(named);
+        return writer.catchUp() ? findHere(named) : unconfirmed();
+    }
+
+    static <T> WriteResult<T> unconfirmed() {
+        return new WriteResult.Unavailable<>("this node cannot confirm with the others which accounts there are;"
+                + " 'agora cluster status' says why");
     }
 
     /** The same as far as this node knows. */

@@ -1,5 +1,6 @@
 package dev.agora.core.security;
 
+import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.RandomSource;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -25,9 +26,9 @@ final class PasswordHash {
 
     private PasswordHash() {}
 
-    /** The PHC string of a password. */
+    /** The PHC string of a password, whose letters are composed first: keyboards differ in that (RFC 8265 §4.2.2). */
     static String of(String password, byte[] salt) {
-        return phc(salt, compute(password, salt, MEMORY_KIB, PASSES, LANES, HASH_BYTES));
+        return phc(salt, compute(LinearText.composed(password), salt, MEMORY_KIB, PASSES, LANES, HASH_BYTES));
     }
 
     /** A PHC string that costs as much to check as any other, and that no password is known to fit. */
@@ -43,6 +44,12 @@ final class PasswordHash {
 
     /** Whether a password fits the PHC string with which an account's hashes begin; false for one that cannot be read. */
     static boolean fits(String password, String hashes) {
+        String composed = LinearText.composed(password);
+        // Earlier releases hashed a password as it was typed.
+        return fitsExactly(composed, hashes) || (!composed.equals(password) && fitsExactly(password, hashes));
+    }
+
+    private static boolean fitsExactly(String password, String hashes) {
         String[] parts = hashes.split(" ", 2)[0].split("\\$", -1);
         if (parts.length != 6 || !parts[0].isEmpty() || !parts[1].equals("argon2id") || !parts[2].equals("v=19")) {
             return false;

@@ -97,8 +97,7 @@ public final class PasswordLogins implements Authenticator {
 
     @Override
     public LoginOutcome verify(String name, String password, InetAddress peer) {
-        if (name.length() > ReplicatedAccounts.MAX_ADDRESS_CHARACTERS
-                || password.length() > ReplicatedAccounts.MAX_PASSWORD_BYTES) {
+        if (name.length() > NewAddress.MAX_OCTETS || password.length() > ReplicatedAccounts.MAX_PASSWORD_BYTES) {
             return new LoginOutcome.Denied();
         }
         long revocationsBefore = revocations.get();

@@ -24,7 +24,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * Makes, finds and lists accounts for administrators. May block. Safe for all threads.
@@ -35,22 +34,24 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
     /** Bytes a password may have in UTF-8. */
     static final int MAX_PASSWORD_BYTES = 1024;
 
-    static final int MAX_ADDRESS_CHARACTERS = 254;
-    /** RFC 5321 §4.1.2 dot-string without the plus sign, which parts the folder; domain of letters, digits, dots and dashes. */
-    private static final Pattern ADDRESS = Pattern.compile(
-            "[\\p{L}\\p{M}\\p{N}!#$%&'*/=?^_`{|}~-]+(\\.[\\p{L}\\p{M}\\p{N}!#$%&'*/=?^_`{|}~-]+)*@[\\p{L}\\p{M}\\p{N}-]+(\\.[\\p{L}\\p{M}\\p{N}-]+)*");
-
     /** Creates an account with an INBOX; {@code address} is {@code user@domain}. */
     public WriteResult<AccountId> add(String address, String password) {
         Function<String, WriteResult<AccountId>> create =
                 hash -> answer(writer.write(new Command.CreateAccount(LinearText.lower(address), hash)));
-        return takenSpelling(address, "").orElseGet(() -> withHash(address, password, create));
+        return refusal(address, "").orElseGet(() -> withHash(password, create));
     }
 
-    /** Refuses an address whose mail goes to another account than {@code owner}, because that one has it in the other spelling of its domain. */
-    Optional<WriteResult<AccountId>> takenSpelling(String address, String owner) {
-        return DomainSpelling.other(LinearText.lower(address))
-                .filter(other -> store.read(reads -> reads.account(other))
+    /** Refuses a new address that would get no mail, or whose mail goes to another account than {@code owner} in the other spelling of its domain. */
+    Optional<WriteResult<AccountId>> refusal(String address, String owner) {
+        Optional<String> problem = NewAddress.problem(address);
+        if (problem.isPresent()) {
+            return Optional.of(new WriteResult.Refused<>(Reason.INVALID, problem.get()));
+        }
+        Optional<String> spelling = DomainSpelling.other(LinearText.lower(address));
+        if (spelling.isPresent() && !writer.catchUp()) {
+            return Optional.of(NamedAccounts.unconfirmed());
+        }
+        return spelling.filter(other -> store.read(reads -> reads.account(other))
                         .filter(account -> !account.address().equals(owner))
                         .isPresent())
                 .map(other -> new WriteResult.Refused<>(
@@ -118,10 +119,11 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
         return writer.catchUp();
     }
 
-    WriteResult<AccountId> withHash(String address, String password, Function<String, WriteResult<AccountId>> write) {
-        Optional<String> problem = problem(address, password);
-        if (problem.isPresent()) {
-            return new WriteResult.Refused<>(Reason.INVALID, problem.get());
+    WriteResult<AccountId> withHash(String password, Function<String, WriteResult<AccountId>> write) {
+        int bytes = password.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes < 1 || bytes > MAX_PASSWORD_BYTES) {
+            return new WriteResult.Refused<>(
+                    Reason.INVALID, "a password has 1 to " + MAX_PASSWORD_BYTES + " bytes, this one has " + bytes);
         }
         return logins.hash(password)
                 .map(write)
@@ -130,28 +132,6 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
 
     private static WriteResult<AccountId> answer(CommitOutcome<Applied> outcome) {
         return Writes.answer(outcome, result -> ((OperationResult.AccountChanged) result).account());
-    }
-
-    private static Optional<String> problem(String address, String password) {
-        if (!isAddress(address)) {
-            return Optional.of(notAnAddress(address));
-        }
-        int bytes = password.getBytes(StandardCharsets.UTF_8).length;
-        return bytes < 1 || bytes > MAX_PASSWORD_BYTES
-                ? Optional.of("a password has 1 to " + MAX_PASSWORD_BYTES + " bytes, this one has " + bytes)
-                : Optional.empty();
-    }
-
-    /** Letters may have marks, but composed where they can be: mail to the composed address would miss the other one (RFC 6532 §3.1). */
-    static boolean isAddress(String text) {
-        return text.length() <= MAX_ADDRESS_CHARACTERS
-                && ADDRESS.matcher(text).matches()
-                && LinearText.composed(text).equals(text);
-    }
-
-    static String notAnAddress(String text) {
-        return "'" + text + "' is no account address: give user@domain, without '+', at most " + MAX_ADDRESS_CHARACTERS
-                + " characters";
     }
 
     /** The access that another user has to an account. */

@@ -18,6 +18,26 @@ class PasswordHashTest {
     }
 
     @Test
+    void fitsAPasswordWhetherItsAccentsAreComposedOrNot() {
+        byte[] salt = new byte[PasswordHash.SALT_BYTES];
+
+        assertThat(PasswordHash.fits("grün", PasswordHash.of("gru\u0308n", salt)))
+                .isTrue();
+        assertThat(PasswordHash.fits("gru\u0308n", PasswordHash.of("grün", salt)))
+                .isTrue();
+        assertThat(PasswordHash.fits("grun", PasswordHash.of("grün", salt))).isFalse();
+    }
+
+    @Test
+    void fitsAnEarlierHashOfAccentsThatWereNotComposed() {
+        assertThat(
+                        PasswordHash.fits(
+                                "gru\u0308n",
+                                "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$SCqcT0qdvc1SOMIPi4LOa43WxP8VcSGQp7+O+A+bZ6k"))
+                .isTrue();
+    }
+
+    @Test
     void takesLittleNewMemoryForTheNextHash() {
         long before = threads.getCurrentThreadAllocatedBytes();
 

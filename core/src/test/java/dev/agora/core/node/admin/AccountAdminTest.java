@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.objects.AccountAccess;
 import dev.agora.core.mail.objects.SharedAccount;
 import dev.agora.core.model.AccountId;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes of the accounts of a real store, with {@code ifInState} and without. */
 class AccountAdminTest {
@@ -169,14 +172,42 @@ class AccountAdminTest {
 
     @Test
     void takesAddressesWhoseLettersHaveMarks() throws AdminException {
-        call("add", given("a good password").put("address", "İpek@example.org"));
+        call("add", given("a good password").put("address", "Çağla@example.org"));
 
-        call("setPassword", given("another password").put("address", "İpek@example.org"));
+        call("setPassword", given("another password").put("address", "Çağla@example.org"));
         call("setAlias", read().put("alias", "संपर्क@डाटामेल.भारत"));
 
         assertThat(ada().aliases()).hasSize(1);
         assertThatThrownBy(() -> call("setAlias", read().put("alias", "ju\u0308rgen@example.org")))
                 .hasMessageContaining("no account address");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "İpek@example.org, ipek@example.org",
+        "J\u030Cane@example.org, ǰane@example.org",
+        "taro@ｅｘａｍｐｌｅ.jp, taro@example.jp",
+        "taro@ﾒｰﾙ.jp, taro@メール.jp"
+    })
+    void refusesAnAddressThatSendersWriteOtherwise(String typed, String usual) throws AdminException {
+        assertThatThrownBy(() -> call("add", given("a good password").put("address", typed)))
+                .hasMessageContainingAll(typed, "give '" + usual + "'");
+
+        call("add", given("a good password").put("address", usual));
+    }
+
+    @Test
+    void countsTheLengthOfAnAddressInOctets() {
+        assertThatThrownBy(() -> call("setAlias", read().put("alias", "あ".repeat(200) + "@example.jp")))
+                .hasMessageContaining("at most 254 octets");
+    }
+
+    @Test
+    void setsThePasswordOfAnAddressThatIsRefusedToday() {
+        node.write(new Command.CreateAccount("j\u030Cane@example.org", "no hash"));
+
+        assertThat(node.accounts.edit("j\u030Cane@example.org").setPassword("a good password"))
+                .isInstanceOf(WriteResult.Done.class);
     }
 
     @Test
