@@ -190,7 +190,7 @@ public final class WebSocket {
                 taker.text(ByteBufUtil.getBytes(text.content()));
                 room.giveBack();
                 long unread = decoder.shrink(codec) + joiner.overheadOctets();
-                if (unread > 0 && !room.take(unread)) {
+                if (unread > 0 && !exchange.isEnded() && !room.take(unread)) { // An ended one gives nothing back.
                     close(WebSocketCloseStatus.TRY_AGAIN_LATER);
                 }
             }

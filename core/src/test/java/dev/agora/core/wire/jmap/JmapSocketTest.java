@@ -10,6 +10,7 @@ import dev.agora.core.runtime.Room;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -261,6 +263,30 @@ final class JmapSocketTest extends OnJmapNode {
 
         assertThat(words.next()).isEqualTo("closed 1008");
         assertThat(node.node.mail.mailbox(node.account, "Stolen")).isEmpty();
+    }
+
+    /** A text that ends the socket and the beginning of another one come in one piece, which the JDK's client cannot send. */
+    @Test
+    void keepsNoRoomForFragmentsBehindItsEnd() throws IOException {
+        URI url = URI.create(url(SOCKET_URL));
+        long before = Room.USERS.taken();
+        try (Socket socket = new Socket("127.0.0.1", node.port())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream()
+                    .write(("GET " + url.getRawPath() + "?" + url.getRawQuery() + " HTTP/1.1\r\nHost: "
+                                    + url.getAuthority()
+                                    + "\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Protocol: jmap\r\n"
+                                    + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n")
+                            .getBytes(StandardCharsets.US_ASCII));
+            assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 101");
+            node.tokenKey = TestKeys.named("the next key of JMAP's tests");
+
+            socket.getOutputStream()
+                    .write(HexFormat.of().parseHex("8182000000007b7d" + "018000000000" + "008000000000".repeat(150)));
+            socket.getInputStream().readAllBytes();
+        }
+
+        await().during(Duration.ofMillis(300)).until(() -> Room.USERS.taken() <= before);
     }
 
     @Test

@@ -279,10 +279,13 @@ final class News {
             client.out.tagged(notify.tag(), "NO " + OVERFLOW);
             return;
         }
-        if (notifications != null) {
-            notifications.handOverTo(wanted);
+        try {
+            if (notifications != null) {
+                notifications.handOverTo(wanted);
+            }
+        } finally {
+            use(wanted); // Only those in use give their room back.
         }
-        use(wanted);
         client.transport.scheduleKeepalive();
         if (notify.status()) {
             wanted.status();
