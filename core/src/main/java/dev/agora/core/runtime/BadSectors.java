@@ -47,7 +47,7 @@ public final class BadSectors {
         try {
             return Files.readString(file, StandardCharsets.ISO_8859_1);
         } catch (IOException failed) {
-            if (haveCaused(failed, file)) {
+            if (Files.isRegularFile(file) && haveCaused(failed, file)) {
                 return "";
             }
             throw failed;

@@ -68,7 +68,8 @@ final class StoreDirectory implements AutoCloseable {
                     null);
         }
         Path pointer = root.resolve(ACTIVE);
-        String active = DurableFiles.exists(pointer) ? read(pointer).strip() : FIRST;
+        String active =
+                DurableFiles.exists(pointer) ? BadSectors.textOrEmpty(pointer).strip() : FIRST;
         List<String> present = databases(root);
         if (!present.contains(active) && !(present.isEmpty() && active.equals(FIRST))) {
             throw new StoreException(
@@ -141,20 +142,8 @@ final class StoreDirectory implements AutoCloseable {
     /** The format that is noted; 0 when none is, or the note cannot be read: then the database's own row tells. */
     private static int format(Path root) throws IOException {
         Path file = root.resolve(FORMAT);
-        String noted = DurableFiles.exists(file) ? read(file) : "";
+        String noted = DurableFiles.exists(file) ? BadSectors.textOrEmpty(file) : "";
         return noted.matches("\\d{1,9}") ? Integer.parseInt(noted) : 0;
-    }
-
-    /** A file with a bad sector counts as empty. */
-    private static String read(Path file) throws IOException {
-        try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
-        } catch (IOException failed) {
-            if (Files.isRegularFile(file) && BadSectors.haveCaused(failed, file)) {
-                return "";
-            }
-            throw failed;
-        }
     }
 
     /** Refuses a directory in which another format is noted. @throws StoreException with both formats and the remedy */
