@@ -6,30 +6,40 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Compares the clocks of several nodes, all read at the same moment. Pure. */
 final class ClockComparison {
     private ClockComparison() {}
 
     /**
-     * The latest time that the clocks of a majority of the voters have reached; empty when fewer clocks are known. One clock that is off, by
-     * whatever, moves it by no more than the others differ.
+     * The cluster's time; empty when the clocks of a majority of the voters are not known. It is the time that was believed so far, unless a majority
+     * is later or earlier than that. So one clock that is off, by whatever, moves it by no more than the others differ.
+     *
+     * @param believed asked only when the clocks leave more than {@code tolerance} open, as do two that differ while a third is unknown
      */
-    static Optional<Instant> reachedByMajority(Map<NodeId, Instant> clocks, Collection<NodeId> voters) {
-        List<Instant> latestFirst = voters.stream()
+    static Optional<Instant> time(
+            Map<NodeId, Instant> clocks, Collection<NodeId> voters, Duration tolerance, Supplier<Instant> believed) {
+        List<Instant> known = voters.stream()
                 .map(clocks::get)
                 .filter(Objects::nonNull)
-                .sorted(Comparator.reverseOrder())
+                .sorted()
                 .toList();
         int majority = voters.size() / 2 + 1;
-        return voters.isEmpty() || latestFirst.size() < majority
-                ? Optional.empty()
-                : Optional.of(latestFirst.get(majority - 1));
+        if (known.size() < majority) {
+            return Optional.empty();
+        }
+        Instant earliest = known.get(known.size() - majority);
+        Instant latest = known.get(majority - 1);
+        if (!latest.isAfter(earliest.plus(tolerance))) {
+            return Optional.of(earliest);
+        }
+        Instant time = believed.get();
+        return Optional.of(time.isBefore(earliest) ? earliest : time.isAfter(latest) ? latest : time);
     }
 
     /**

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the cluster's time: the latest time that the clocks of a majority of the voters have reached. Asks the other
+ * Tells the cluster's time, which only the clocks of a majority of the voters can set (ADR 21, ADR 134). Asks the other
  * nodes for their clocks and names those that are off. Each reading goes on by the monotonic clock, so a clock that
  * jumps moves only its own reading. State is confined to the lane; time and faults are published to all threads.
  */
@@ -51,6 +51,7 @@ public final class ClusterClock implements WallClock, AutoCloseable {
     private final NodeRpc rpc;
     private final Duration timeout;
     private final Supplier<List<NodeId>> voters;
+    private final Supplier<Instant> remembered;
     private final Lane lane = new Lane("cluster-clock");
     private final Map<NodeId, Reading> readings = new HashMap<>();
     /** Whose answer is on its way. */
@@ -71,6 +72,7 @@ public final class ClusterClock implements WallClock, AutoCloseable {
      *
      * @param machine this machine's clock
      * @param voters the voters of the group; empty while this node is in none
+     * @param remembered a time that had come before this start; it counts where the voters' clocks contradict each other
      */
     public ClusterClock(
             WallClock machine,
@@ -78,13 +80,15 @@ public final class ClusterClock implements WallClock, AutoCloseable {
             Membership membership,
             NodeRpc rpc,
             Duration timeout,
-            Supplier<List<NodeId>> voters) {
+            Supplier<List<NodeId>> voters,
+            Supplier<Instant> remembered) {
         this.machine = machine;
         this.ticker = ticker;
         this.membership = membership;
         this.rpc = rpc;
         this.timeout = timeout;
         this.voters = voters;
+        this.remembered = remembered;
         rpc.serveAsync(
                 METHOD,
                 (_, _) -> CompletableFuture.completedFuture(ClockAnswer.newBuilder()
@@ -188,7 +192,7 @@ public final class ClusterClock implements WallClock, AutoCloseable {
         Map<NodeId, Instant> clocks = new HashMap<>();
         readings.forEach((node, reading) -> clocks.put(node, reading.at(now)));
         clocks.put(self(), machine.instant());
-        agreed = ClockComparison.reachedByMajority(clocks, voters.get())
+        agreed = ClockComparison.time(clocks, voters.get(), TOLERANCE, () -> believed(now))
                 .map(time -> new Reading(time, now))
                 .orElse(null);
         if (agreed != null) {
@@ -201,6 +205,12 @@ public final class ClusterClock implements WallClock, AutoCloseable {
             // and again.
             judge(ClockComparison.faults(clocks, faults.isEmpty() ? TOLERANCE : TOLERANCE.dividedBy(2)));
         }
+    }
+
+    private Instant believed(long now) {
+        Reading last = lastAgreed;
+        Instant before = remembered.get();
+        return last == null || before.isAfter(last.at(now)) ? before : last.at(now);
     }
 
     /** Publishes what is wrong; one line for each change. */

@@ -41,6 +41,15 @@ class ClockComparisonTest {
     }
 
     @Test
+    void goesBackOnlyAsFarAsAMajorityIsBehind() {
+        assertThat(believing(NOW, 3, -HOUR, 0)).contains(NOW);
+        assertThat(believing(NOW.minusSeconds(60), 2, -HOUR, 0)).contains(NOW.minusSeconds(60));
+        assertThat(believing(NOW.plusSeconds(HOUR), 3, -HOUR, 0)).contains(NOW);
+        assertThat(believing(NOW.plusSeconds(HOUR), 3, 0, 0, HOUR)).contains(NOW);
+        assertThat(believing(NOW, 5, -HOUR, -HOUR, 0, HOUR)).contains(NOW);
+    }
+
+    @Test
     void blamesTheOddOneOutAlone() {
         assertThat(words(2, HOUR, 0, 2))
                 .containsExactly("the clock of node 1 is 3600 s ahead of node 2; set NTP there");
@@ -70,11 +79,16 @@ class ClockComparisonTest {
         assertThat(words(1, 0, 4, -5)).isEmpty();
     }
 
+    /** For a node that remembers no time. */
     private static Optional<Instant> time(int voters, long... aheadSeconds) {
+        return believing(Instant.EPOCH, voters, aheadSeconds);
+    }
+
+    private static Optional<Instant> believing(Instant believed, int voters, long... aheadSeconds) {
         List<NodeId> all = java.util.stream.IntStream.rangeClosed(1, voters)
                 .mapToObj(NodeId::new)
                 .toList();
-        return ClockComparison.reachedByMajority(clocks(aheadSeconds), all);
+        return ClockComparison.time(clocks(aheadSeconds), all, TOLERANCE, () -> believed);
     }
 
     private static List<String> words(int reader, long... aheadSeconds) {

@@ -112,6 +112,22 @@ class ClusterClockTest {
         assertThat(first.clock.instant()).isBefore(now().plus(ClusterClock.TOLERANCE));
     }
 
+    @Test
+    void goesOnFromTheRememberedTimeWhileOneOfTwoIsBehind() {
+        start(3, Duration.ZERO, Duration.ofDays(-400));
+        Awaitility.await()
+                .atMost(LIMIT)
+                .until(() ->
+                        nodes.stream().allMatch(node -> node.clock.confirmed().isPresent()));
+
+        passedNanos.addAndGet(HOUR.toNanos());
+
+        for (Node node : nodes) {
+            node.looked(Math.toIntExact(node.looks.get() + 3));
+            assertThat(node.clock.instant()).isBetween(START.plus(HOUR), now().plus(ClusterClock.TOLERANCE));
+        }
+    }
+
     /** The right time. */
     private Instant now() {
         return START.plusNanos(ticker.nanos() - startNanos);
@@ -150,10 +166,17 @@ class ClusterClockTest {
             this.id = id;
             this.ahead = ahead;
             WallClock machine = () -> now().plus(this.ahead);
-            this.clock = new ClusterClock(machine, ticker, this, this, LIMIT, () -> {
-                looks.incrementAndGet();
-                return voters;
-            });
+            this.clock = new ClusterClock(
+                    machine,
+                    ticker,
+                    this,
+                    this,
+                    LIMIT,
+                    () -> {
+                        looks.incrementAndGet();
+                        return voters;
+                    },
+                    () -> START);
         }
 
         void looked(int times) {

@@ -26,6 +26,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.write.FormatKeeper;
@@ -115,7 +116,8 @@ final class VersionedNodes implements AutoCloseable {
                         view,
                         raft.rpc(),
                         RPC_TIMEOUT,
-                        () -> raft.status().voters()));
+                        () -> raft.status().voters(),
+                        () -> store.read(MailReads::time)));
         OperationWriter writer = closing.add(
                 "writer",
                 new OperationWriter(

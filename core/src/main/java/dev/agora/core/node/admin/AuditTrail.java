@@ -87,8 +87,9 @@ final class AuditTrail implements AdminTrail, AutoCloseable {
     }
 
     private synchronized void store(AuditRow row) {
-        lastMillis =
-                Math.max(row.getAtMillis(), lastMillis + 1); // Keys sort by time, and no two of a node are the same.
+        // Keys sort by time, and no two of a node are the same. Keys in the future would outlast all others.
+        boolean wasAhead = lastMillis - row.getAtMillis() > Duration.ofDays(1).toMillis();
+        lastMillis = wasAhead ? row.getAtMillis() : Math.max(row.getAtMillis(), lastMillis + 1);
         String key = "%s%013d-%d".formatted(PREFIX, lastMillis, self.value());
         byte[] value = RowCodec.seal(row);
         waiting.put(key, value);

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
@@ -116,10 +117,11 @@ public final class Erasure implements AutoCloseable {
 
     /** Erases when that was last done in another interval, also in a later one: the clock may have been wrong. */
     private void takeTurn(Rewrite rewrite, Runnable index) throws IOException {
-        if (intervalDays == 0) {
+        Optional<Instant> now = clock.confirmed();
+        if (intervalDays == 0 || now.isEmpty()) {
             return;
         }
-        long day = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).toEpochDay();
+        long day = LocalDate.ofInstant(now.get(), ZoneOffset.UTC).toEpochDay();
         String turn = Long.toString(Math.floorDiv(day + node.value(), intervalDays));
         if (Files.exists(file)) {
             if (Files.readString(file, StandardCharsets.ISO_8859_1).equals(turn)) {

@@ -53,6 +53,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
     private final RandomSource random;
     private final Consumer<ClusterEvent> publish;
     private final PemTlsContext context;
+    private final SelfSignedRenewal renewal = new SelfSignedRenewal();
     private final Lane lane = new Lane("certificates");
 
     /** What the files held last. Published to those who add a certificate. */
@@ -294,12 +295,10 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
         });
     }
 
-    /** Replaces the self-signed certificate when it ends soon, or was made while the clock was ahead. Clients may have pinned it, so this machine's clock alone does not decide. */
+    /** Replaces the self-signed certificate when that is due. Clients may have pinned it, so this machine's clock alone does not decide. */
     private void renewOwn() {
         KeyedChain own = filed.getFirst();
-        boolean isDue = clock.confirmed()
-                .filter(now -> !own.isValid(now) || own.endsSoon(now))
-                .isPresent();
+        boolean isDue = clock.confirmed().filter(now -> renewal.isDue(own, now)).isPresent();
         if (isOperatorsFiles || !isDue) {
             return;
         }

@@ -28,11 +28,12 @@ final class AuditTrailTest {
 
     private SingleNodeMail node;
     private AuditTrail trail;
+    private Instant now = NOW;
 
     @BeforeEach
     void start(@TempDir Path folder) {
         node = new SingleNodeMail(folder);
-        trail = new AuditTrail(node.counted, node.writer, new NodeId(7), () -> NOW);
+        trail = new AuditTrail(node.counted, node.writer, new NodeId(7), () -> now);
     }
 
     @AfterEach
@@ -84,6 +85,16 @@ final class AuditTrailTest {
                     .containsExactly("INFO ada disabled x?INFO bob deleted?[2J; refused: x?INFO bob deleted?[2J");
         }
         assertThat(rows(1).at("/0/deed").asText()).isEqualTo("disabled x?INFO bob deleted?[2J");
+    }
+
+    @Test
+    void filesRecordsByTheRightTimeOnceTheClockIsMended() {
+        now = NOW.plus(Duration.ofDays(3650));
+        trail.called("ahead", "x:Account/disable", NOTHING, Optional.empty());
+        now = NOW;
+        trail.called("mended", "x:Account/disable", NOTHING, Optional.empty());
+
+        assertThat(rows(2).findValuesAsText("who")).containsExactly("ahead", "mended");
     }
 
     @Test
