@@ -4,7 +4,6 @@ import dev.agora.core.model.Listing;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.row.BlockChange;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -21,8 +20,6 @@ import java.util.function.Predicate;
  * one stays, so the order of arrival does not matter. Safe for all threads: changes take its lock, {@link #blocking} takes none.
  */
 final class BlockTable {
-    private static final Duration KEPT = Duration.ofDays(7);
-
     private static final int TRIM_FROM = 1024;
 
     /** Most automatic blocks; the oldest give way. What an administrator said is never dropped while it is in force. */
@@ -81,7 +78,7 @@ final class BlockTable {
 
     /** Forgets the changes of over a week ago for all ranges but {@code known}. The cluster has forgotten that it lifted them while this node was away. */
     void forgetOldBut(Set<String> known) {
-        Instant oldest = clock.instant().minus(KEPT);
+        Instant oldest = clock.instant().minus(BlockChange.KEPT);
         words.values().removeIf(change -> change.saidAt().isBefore(oldest) && !known.contains(change.range()));
     }
 
@@ -152,7 +149,7 @@ final class BlockTable {
         if (words.size() < trimAt) {
             return;
         }
-        Instant oldest = clock.instant().minus(KEPT);
+        Instant oldest = clock.instant().minus(BlockChange.KEPT);
         words.values().removeIf(change -> change.until().isBefore(oldest));
         List<Map.Entry<AddressRange, BlockChange>> automatic = words.entrySet().stream()
                 .filter(word -> FailureKind.isReason(word.getValue().reason()))

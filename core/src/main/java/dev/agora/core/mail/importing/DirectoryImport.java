@@ -19,7 +19,6 @@ import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
-import dev.agora.core.store.row.BlockChange;
 import dev.agora.core.store.row.Flags;
 import dev.agora.core.store.row.LargeBlob;
 import dev.agora.core.store.row.MailboxName;
@@ -200,11 +199,7 @@ public final class DirectoryImport {
                                 other -> restored(source, other));
             }
         }
-        try (SideBySide steps = new SideBySide()) {
-            for (BlockChange block : store.read(reads -> reads.blocks())) {
-                steps.add(() -> Appends.write(cluster.writer(), new Command.ChangeBlock(block)));
-            }
-        }
+        new BlockImport(cluster).run(store, own.isPresent());
     }
 
     /** The ids of an account in the source and in the cluster. */

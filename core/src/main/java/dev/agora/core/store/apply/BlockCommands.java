@@ -11,7 +11,6 @@ import java.util.Map;
 
 /** Changes of blocked addresses. Rows whose block ended or was lifted a week ago are removed, a few with each change. */
 final class BlockCommands {
-    private static final long KEPT_MILLIS = 7L * 24 * 60 * 60 * 1000;
     private static final int LOOKED_AT = 16;
     private static final byte[] MARK = Keys.text("trimmed-blocks");
 
@@ -37,7 +36,7 @@ final class BlockCommands {
         List<Map.Entry<byte[], byte[]>> seen =
                 writes.list(Table.BLOCKS, from, Keys.after(new byte[0]), LOOKED_AT, Map::entry);
         for (Map.Entry<byte[], byte[]> row : seen) {
-            if (BlockCodec.decode(row.getValue()).until().toEpochMilli() < now - KEPT_MILLIS) {
+            if (BlockCodec.decode(row.getValue()).until().toEpochMilli() < now - BlockChange.KEPT.toMillis()) {
                 writes.delete(Table.BLOCKS, row.getKey());
             }
         }

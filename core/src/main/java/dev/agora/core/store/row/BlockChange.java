@@ -1,5 +1,6 @@
 package dev.agora.core.store.row;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -20,6 +21,9 @@ public record BlockChange(String range, boolean isBlocked, Instant until, String
 
     /** The {@link #state} of a range that is not blocked. */
     public static final String NO_BLOCK = "none";
+
+    /** How long a change is remembered after its block has ended or was lifted. Part of the log's format. */
+    public static final Duration KEPT = Duration.ofDays(7);
 
     /** Longest reason in characters. */
     public static final int MAX_REASON = 256;

@@ -12,10 +12,13 @@ import dev.agora.core.model.UidSet;
 import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.CommandCodec;
 import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.Operation;
+import dev.agora.core.store.row.BlockChange;
+import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +76,37 @@ class LateImportTest {
                     .startsWith("nothing was taken");
             assertThat(work.ofAnyAge().run(old, Optional.of(later))).startsWith("1 accounts made");
         }
+    }
+
+    @Test
+    void bringsBackNoBlockThatItsOwnClusterMayHaveLifted() throws IOException {
+        Instant now = WallClock.system().instant();
+        try (SingleNodeMail old = new SingleNodeMail(home.resolve("old"))) {
+            old.write(block("192.0.2.1/32", now.minus(Duration.ofDays(8))));
+            old.write(block("192.0.2.2/32", now.minus(Duration.ofDays(6))));
+        }
+        UnusedReplica old = new UnusedReplica(home.resolve("old"), new ClusterId(1, 2), Optional.empty());
+        try (SingleNodeMail kept = new SingleNodeMail(home.resolve("kept"));
+                LogLines log = new LogLines(BlockImport.class.getName())) {
+            kept.write(new Command.CreateAccount(ANN, "hash"));
+            DirectoryImport work = new DirectoryImport(kept.importTarget(), Progress.NONE);
+
+            work.run(old, Optional.of(new History(List.of(new History.Run(1, 0, 99, 99)), 1)));
+            assertThat(kept.store.read(MailReads::blocks))
+                    .extracting(BlockChange::range)
+                    .containsExactly("192.0.2.2/32");
+            assertThat(log.with("WARN", "192.0.2.1/32")).hasSize(1);
+
+            work.run(old, Optional.empty());
+            assertThat(kept.store.read(MailReads::blocks))
+                    .as("of another cluster")
+                    .hasSize(2);
+        }
+    }
+
+    private static Command block(String range, Instant saidAt) {
+        return new Command.ChangeBlock(
+                new BlockChange(range, true, BlockChange.FOREVER, "abuse", BlockChange.versionAt(saidAt)));
     }
 
     @Test
