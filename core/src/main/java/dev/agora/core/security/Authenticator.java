@@ -4,7 +4,7 @@ import dev.agora.core.model.AccountId;
 import java.net.InetAddress;
 import java.util.Optional;
 
-/** Verifies passwords (Argon2id), two at a time. May block: call it on a virtual thread. Safe for all threads. */
+/** Verifies passwords (Argon2id), a few at a time. May block: call it on a virtual thread. Safe for all threads. */
 public interface Authenticator {
     /** Verifies a name and a password, which may be an app password; the name is the account's address or alias, without regard to case. */
     LoginOutcome verify(String name, String password);

@@ -15,11 +15,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Hashes two passwords at a time and lets a bounded number wait. Users who logged in before from where they are now go first, then clients that have not failed
+ * Hashes a few passwords at a time and lets a bounded number wait. Users who logged in before from where they are now go first, then clients that have not failed
  * lately, so that an honest login waits for one computation however many guess; and a client whose logins fail has few places to wait in. Safe for all threads.
  */
 final class HashingGate {
-    private static final int AT_A_TIME = 2;
+    private static final int FEWEST_THREADS = 2;
+    /** A thread hashes in 19 MiB, so all of them take about a seventh of the heap. */
+    private static final long HEAP_BYTES_OF_A_THREAD = 128L << 20;
+
     private static final int MAX_WAITING = 64;
     private static final int MAX_WAITING_OF_FAILED = 8;
     private static final Duration KEPT_THREADS = Duration.ofSeconds(5);
@@ -29,18 +32,24 @@ final class HashingGate {
     private final Map<Object, Integer> waiting = new ConcurrentHashMap<>();
 
     /** The system takes turns with these, as it cannot with virtual threads: hashing holds up nobody who reads mail. */
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            AT_A_TIME,
-            AT_A_TIME,
-            KEPT_THREADS.toMillis(),
-            TimeUnit.MILLISECONDS,
-            new PriorityBlockingQueue<>(),
-            Thread.ofPlatform().daemon().name("password-", 1).factory());
+    private final ThreadPoolExecutor threads;
 
     /** @param patience how long a client waits for its turn */
-    HashingGate(Duration patience) {
+    HashingGate(Duration patience, int atATime) {
         this.patience = patience;
+        this.threads = new ThreadPoolExecutor(
+                atATime,
+                atATime,
+                KEPT_THREADS.toMillis(),
+                TimeUnit.MILLISECONDS,
+                new PriorityBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name("password-", 1).factory());
         threads.allowCoreThreadTimeOut(true);
+    }
+
+    /** How many passwords a machine hashes at a time: guessers get half of its processors at most, but for the smallest machines. */
+    static int threads(int processors, long heapBytes) {
+        return (int) Math.max(FEWEST_THREADS, Math.min(processors / 2, heapBytes / HEAP_BYTES_OF_A_THREAD));
     }
 
     /** A client's priority, highest first. Each priority has its own places in the queue. */

@@ -18,8 +18,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * Verifies passwords against the replicated store. Verified passwords are remembered for a short while under a hash with a secret of this
@@ -30,7 +30,11 @@ public final class PasswordLogins implements Authenticator {
             new HashingGate.Guest(AddressRange.of(InetAddress.getLoopbackAddress()), HashingGate.Standing.FAMILIAR);
 
     private static final Duration REMEMBERED = Duration.ofMinutes(5);
-    private static final int MAX_REMEMBERED = 10_000;
+    private static final int MAX_REFUSED = 10_000;
+    /** Each takes some 200 bytes. */
+    private static final long MAX_VERIFIED =
+            Math.max(10_000, Runtime.getRuntime().maxMemory() / 20_000);
+
     private static final Duration REFUSED = Duration.ofDays(1);
     /** A client is better served by a late answer of a busy cluster than by one that has it try again. A node that knows itself cut off does not wait. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -40,7 +44,11 @@ public final class PasswordLogins implements Authenticator {
     private final RandomSource random;
     private final Policy policy;
     private final BooleanSupplier isImportDue;
-    private final HashingGate gate = new HashingGate(Duration.ofSeconds(10));
+    private final HashingGate gate = new HashingGate(
+            Duration.ofSeconds(10),
+            HashingGate.threads(
+                    Runtime.getRuntime().availableProcessors(),
+                    Runtime.getRuntime().maxMemory()));
     private final LoginHistory history = new LoginHistory();
     private final byte[] secret;
     private final String decoy;
@@ -51,17 +59,17 @@ public final class PasswordLogins implements Authenticator {
     /** Counts revocations, so that a login which one of them overtakes is not remembered. */
     private final AtomicLong revocations = new AtomicLong();
 
-    /** The period in which a login was verified. */
-    private final Cache<String, Long> verified = Caches.builder()
-            .maximumSize(MAX_REMEMBERED)
+    private final Cache<String, Verified> verified = Caches.builder()
+            .maximumSize(MAX_VERIFIED)
             .expireAfterAccess(REMEMBERED)
             .build();
 
     /** Passwords that did not fit, so that a device with an old one costs nothing and counts as one guess. */
-    private final Cache<String, Boolean> refused = Caches.builder()
-            .maximumSize(MAX_REMEMBERED)
-            .expireAfterAccess(REFUSED)
-            .build();
+    private final Cache<String, Boolean> refused =
+            Caches.builder().maximumSize(MAX_REFUSED).expireAfterAccess(REFUSED).build();
+
+    /** Whose login was verified, and in which period. */
+    private record Verified(AccountId account, long period) {}
 
     /**
      * The operator's settings for logins.
@@ -127,8 +135,8 @@ public final class PasswordLogins implements Authenticator {
             history.unconfirmed(client);
             return unconfirmed();
         }
-        return compare(name, password, client, freshness, mayGuess, login -> {
-            verified.put(login, now);
+        return compare(name, password, client, freshness, mayGuess, (login, account) -> {
+            verified.put(login, new Verified(account, now));
             if (revocations.get() != revocationsBefore) {
                 verified.invalidate(login);
             }
@@ -142,7 +150,7 @@ public final class PasswordLogins implements Authenticator {
             AddressRange client,
             Freshness freshness,
             boolean mayGuess,
-            Consumer<String> remember) {
+            BiConsumer<String, AccountId> remember) {
         boolean isNewest = freshness == Freshness.NEWEST;
         Optional<Candidate> usable = candidate(name, password);
         // Without an account the same work is done, so that the time does not tell.
@@ -169,7 +177,7 @@ public final class PasswordLogins implements Authenticator {
             history.denied(client, name);
             return isNewest ? denied(name, isRepeat) : unconfirmed();
         }
-        remember.accept(login);
+        remember.accept(login, usable.get().login.account());
         if (!usable.get().isAppPassword) { // Whoever finds a phone must not be trusted to know the main password.
             history.accepted(client, name);
         }
@@ -208,7 +216,7 @@ public final class PasswordLogins implements Authenticator {
      * A login that succeeds if the password matches the hash. An app password fits already, and its credential stands
      * for the hash.
      */
-    private record Candidate(LoginOutcome login, String hash, boolean isAppPassword) {}
+    private record Candidate(LoginOutcome.Accepted login, String hash, boolean isAppPassword) {}
 
     private Optional<Candidate> candidate(String name, String password) {
         return store.read(reads -> reads.account(LinearText.lower(name))
@@ -219,14 +227,15 @@ public final class PasswordLogins implements Authenticator {
     }
 
     private Optional<Long> remembered(String name, String password, String hash) {
-        return Optional.ofNullable(verified.getIfPresent(cacheKey(name, password, hash)));
+        return Optional.ofNullable(verified.getIfPresent(cacheKey(name, password, hash)))
+                .map(Verified::period);
     }
 
-    static LoginOutcome accepted(StoredAccount account) {
+    static LoginOutcome.Accepted accepted(StoredAccount account) {
         return accepted(account, credential(account.passwordHash()));
     }
 
-    private static LoginOutcome accepted(StoredAccount account, String credential) {
+    private static LoginOutcome.Accepted accepted(StoredAccount account, String credential) {
         return new LoginOutcome.Accepted(account.id(), account.address(), credential);
     }
 
@@ -255,13 +264,13 @@ public final class PasswordLogins implements Authenticator {
             return unconfirmed();
         }
         return holder(account, credential)
-                .map(found -> accepted(found, credential))
+                .<LoginOutcome>map(found -> accepted(found, credential))
                 .orElseGet(LoginOutcome.Denied::new);
     }
 
     /** The account as if it had logged in, as far as this node knows; for an administrator who gives it a token. */
     public LoginOutcome vouch(String address) {
-        return usable(address).map(PasswordLogins::accepted).orElseGet(LoginOutcome.Denied::new);
+        return usable(address).<LoginOutcome>map(PasswordLogins::accepted).orElseGet(LoginOutcome.Denied::new);
     }
 
     /** Waits until this node shows what the cluster had acknowledged; false when it cannot learn that, and what it shows may be old. */
@@ -274,7 +283,13 @@ public final class PasswordLogins implements Authenticator {
         period.incrementAndGet();
     }
 
-    /** Forgets verified logins, after a revocation. */
+    /** Forgets the verified logins of an account, after its revocation. Those of others stay: each would cost a hash. */
+    public void forgetVerified(AccountId account) {
+        revocations.incrementAndGet();
+        verified.asMap().values().removeIf(login -> login.account.equals(account));
+    }
+
+    /** Forgets all verified logins, when nobody knows whose were revoked. */
     public void forgetVerified() {
         revocations.incrementAndGet();
         verified.invalidateAll();

@@ -119,6 +119,20 @@ class CutOffAnswersTest {
     }
 
     @Test
+    void forgetsOnlyTheLoginsOfTheAccountThatWasRevoked() {
+        AccountId ann = addAnn();
+        var _ = accounts.add("bob@example.org", "secret");
+        var _ = logins.verify("ann@example.org", "secret");
+        LoginOutcome bob = logins.verify("bob@example.org", "secret");
+        cutOff();
+
+        logins.forgetVerified(ann);
+
+        assertThat(logins.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(logins.verify("bob@example.org", "secret")).isEqualTo(bob).isInstanceOf(LoginOutcome.Accepted.class);
+    }
+
+    @Test
     void acceptsAnyPasswordThatFitsWhenTheSettingAllowsIt() {
         addAnn();
         cutOff();
@@ -164,8 +178,8 @@ class CutOffAnswersTest {
 
     @Test
     void remembersNoLoginThatARevocationOvertook() {
-        addAnn();
-        node.counted.afterRead = _ -> logins.forgetVerified();
+        AccountId ann = addAnn();
+        node.counted.afterRead = _ -> logins.forgetVerified(ann);
         var _ = logins.verify("ann@example.org", "secret");
         node.counted.afterRead = _ -> {};
         cutOff();

@@ -17,13 +17,20 @@ import org.junit.jupiter.api.Test;
 class HashingGateTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    private HashingGate gate = new HashingGate(LIMIT);
+    private HashingGate gate = new HashingGate(LIMIT, 2);
     /** One for each computation that may end. */
     private final Semaphore ends = new Semaphore(0);
     /** What was begun. */
     private final List<String> order = new CopyOnWriteArrayList<>();
 
     private final List<Optional<String>> refused = new CopyOnWriteArrayList<>();
+
+    @Test
+    void takesMoreThreadsWithMoreProcessorsAndHeap() {
+        assertThat(HashingGate.threads(1, 128L << 20)).isEqualTo(2);
+        assertThat(HashingGate.threads(64, 512L << 20)).isEqualTo(4);
+        assertThat(HashingGate.threads(16, 8L << 30)).isEqualTo(8);
+    }
 
     @Test
     void servesAFamiliarUserBeforeAllWhoGuess() {
@@ -66,7 +73,7 @@ class HashingGateTest {
     /** Guessers from many addresses can keep the gate busy for days, and nobody of a lower priority gets a turn meanwhile. */
     @Test
     void keepsNoTurnOfAClientThatGaveUp() {
-        gate = new HashingGate(Duration.ofSeconds(2));
+        gate = new HashingGate(Duration.ofSeconds(2), 2);
         begin(new Guest(client("192.0.2.1"), Standing.NEW), "guess");
         begin(new Guest(client("192.0.2.2"), Standing.NEW), "guess");
         awaitBegun("guess", "guess");

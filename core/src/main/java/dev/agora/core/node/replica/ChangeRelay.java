@@ -118,7 +118,7 @@ public final class ChangeRelay implements ChangeListener, BusListener {
             }
         });
         for (AccountId account : change.revoked()) {
-            forgetVerified();
+            forgetVerified(account);
             publish(new CredentialRevoked(account));
         }
         if (!change.settings().isEmpty()) {
@@ -135,8 +135,8 @@ public final class ChangeRelay implements ChangeListener, BusListener {
     public void event(EventPlace place, ClusterEvent event) {
         if (event instanceof StateChanged(AccountId account, Map<ChangeType, Position> positions)) {
             positions.forEach((type, position) -> advance(account, Set.of(type), position, Feed.BUS));
-        } else if (event instanceof CredentialRevoked) {
-            forgetVerified();
+        } else if (event instanceof CredentialRevoked(AccountId account)) {
+            forgetVerified(account);
         }
     }
 
@@ -155,7 +155,7 @@ public final class ChangeRelay implements ChangeListener, BusListener {
         parts.ifPresent(to -> to.notifier.advance(account, types, position, feed));
     }
 
-    private void forgetVerified() {
-        parts.ifPresent(to -> to.logins.forgetVerified());
+    private void forgetVerified(AccountId account) {
+        parts.ifPresent(to -> to.logins.forgetVerified(account));
     }
 }

@@ -114,7 +114,7 @@ final class Revocations implements BusListener, AutoCloseable {
     private void end(AccountId account, boolean isKnown) {
         if (!isKnown || !endRevoked(account::equals)) {
             logins.doubts().add(account);
-            logins.forgetVerified(); // One may have been accepted since the event.
+            logins.forgetVerified(account); // One may have been accepted since the event.
             confirmations.plan();
             sessions.endUnless(who -> !who.account().equals(account), UNCONFIRMED);
         }
