@@ -419,11 +419,13 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         before.close();
         directory.removeOthers();
         next = opened.history();
+        Position firstNew = read(reads -> reads.parting(next, history.common(next)));
         reached(opened.applied());
         log.info("store replaced by a copy from another node, now at entry {}", applied.index());
         blobs.replaced();
         listener.replaced();
-        read(reads -> reads.ofEachAccount(account -> Map.entry(account.id(), account.position())))
+        read(reads -> reads.ofEachAccount(account -> Map.entry(account.id(), account.position()))).stream()
+                .filter(at -> !firstNew.isAfter(at.getValue())) // Each one wakes the devices of its user.
                 .forEach(at -> moved(at.getKey(), EnumSet.allOf(ChangeType.class), at.getValue()));
         return true;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Position;
@@ -109,6 +110,24 @@ class RocksStoreTest {
         }
         assertThat(told).hasValue(1);
         assertThat(reached).hasValue(1);
+    }
+
+    @Test
+    void tellsOfNoAccountThatACopyLeavesAsItWas() throws Exception {
+        List<AccountId> told = new ArrayList<>();
+        try (SingleNodeMail source = new SingleNodeMail(directory.resolve("source"));
+                RocksStore target =
+                        RocksStore.open(directory.resolve("target"), (account, _, _) -> told.add(account))) {
+            List.of("ann@example.org", "bob@example.org")
+                    .forEach(name -> source.write(new Command.CreateAccount(name, "hash")));
+            source.store.checkpoint(directory.resolve("first"));
+            target.install(directory.resolve("first"));
+            source.deliver("bob@example.org", "news");
+            source.store.checkpoint(directory.resolve("second"));
+
+            target.install(directory.resolve("second"));
+        }
+        assertThat(told).extracting(AccountId::value).containsExactly(1L, 2L, 2L);
     }
 
     @Test
