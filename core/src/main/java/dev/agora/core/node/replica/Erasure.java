@@ -23,6 +23,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -98,7 +99,7 @@ public final class Erasure implements AutoCloseable {
     private void run(Runnable index, OperationWriter writer) {
         Duration rest = LOOK;
         try {
-            look(index);
+            look(index, writer::catchUp);
             if (store.wantsCheckpoint() && !hasNewEntry) {
                 hasNewEntry = writer.writeNoOp();
                 rest = BETWEEN_STEPS;
@@ -108,15 +109,15 @@ public final class Erasure implements AutoCloseable {
         }
     }
 
-    /** Begins what is due, and takes one step. Blocks. */
-    void look(Runnable index) {
+    /** Begins what is due, and takes one step. Blocks. {@code catchUp} is false when this replica may be behind the others. */
+    void look(Runnable index, BooleanSupplier catchUp) {
         Rewrite rewrite = store.rewrite();
-        attempt(() -> takeTurn(rewrite, index));
+        attempt(() -> takeTurn(rewrite, index, catchUp));
         attempt(() -> moveMessages(rewrite)); // Also when the turn has failed: it may make the room.
     }
 
     /** Erases when that was last done in another interval, also in a later one: the clock may have been wrong. */
-    private void takeTurn(Rewrite rewrite, Runnable index) throws IOException {
+    private void takeTurn(Rewrite rewrite, Runnable index, BooleanSupplier catchUp) throws IOException {
         Optional<Instant> now = clock.confirmed();
         if (intervalDays == 0 || now.isEmpty()) {
             return;
@@ -124,7 +125,8 @@ public final class Erasure implements AutoCloseable {
         long day = LocalDate.ofInstant(now.get(), ZoneOffset.UTC).toEpochDay();
         String turn = Long.toString(Math.floorDiv(day + node.value(), intervalDays));
         if (Files.exists(file)) {
-            if (Files.readString(file, StandardCharsets.ISO_8859_1).equals(turn)) {
+            // A replica that was away lacks the deletions, and needs its room for a copy of the store.
+            if (Files.readString(file, StandardCharsets.ISO_8859_1).equals(turn) || !catchUp.getAsBoolean()) {
                 return;
             }
             requireWritable(rewrite.tableBytes(), reserveBytes());

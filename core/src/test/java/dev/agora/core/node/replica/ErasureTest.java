@@ -84,6 +84,20 @@ class ErasureTest {
     }
 
     @Test
+    void keepsItsTurnUntilItHasCaughtUp() {
+        look(1);
+        now = now.plus(WEEK);
+        node.log.hasMajority = false;
+        look(1);
+        assertThat(erased).isEmpty();
+
+        node.log.hasMajority = true;
+        look(1);
+
+        assertThat(erased).hasSize(1);
+    }
+
+    @Test
     void wantsOneCheckpointAfterwards() throws IOException {
         look(1);
         assertThat(node.store.wantsCheckpoint()).isFalse();
@@ -255,7 +269,7 @@ class ErasureTest {
                         node.store,
                         () -> new DiskSpace(RESERVE + freeBytes, Long.MAX_VALUE),
                         () -> now)
-                .look(() -> erased.add(now));
+                .look(() -> erased.add(now), node.writer::catchUp);
     }
 
     /** Makes an account with messages of these sizes, which cannot be compressed. */
