@@ -10,12 +10,21 @@ import dev.agora.core.store.row.StoredEmail;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.PostingsEnum;
+import org.apache.lucene.index.TermsEnum;
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.store.AlreadyClosedException;
+import org.apache.lucene.util.BitSet;
+import org.apache.lucene.util.BytesRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +62,7 @@ final class UnreadMail implements AutoCloseable {
 
     private void readAll(WordIndex index) {
         try {
-            for (AccountId account : index.accounts()) {
+            for (AccountId account : index.searching(UnreadMail::owners)) {
                 for (EmailId email : index.unread(account)) {
                     Optional<MessageBytes> bytes =
                             Portion.held(store, account, email).flatMap(source::read);
@@ -74,6 +83,28 @@ final class UnreadMail implements AutoCloseable {
         } finally {
             var _ = lane.after(BETWEEN_TRIES, () -> mayTry.set(true));
         }
+    }
+
+    /** The accounts that have or had such a message. One pass over the segments with one costs far less than a query for each account. */
+    private static Set<AccountId> owners(IndexSearcher searcher) throws IOException {
+        Set<AccountId> owners = new LinkedHashSet<>();
+        for (LeafReaderContext segment : searcher.getLeafContexts()) {
+            PostingsEnum messages = segment.reader().postings(EmailDocument.UNKNOWN, PostingsEnum.NONE);
+            if (messages == null) {
+                continue;
+            }
+            BitSet unread = BitSet.of(messages, segment.reader().maxDoc());
+            TermsEnum accounts = segment.reader().terms(EmailDocument.ACCOUNT).iterator();
+            for (BytesRef account = accounts.next(); account != null; account = accounts.next()) {
+                messages = accounts.postings(messages, PostingsEnum.NONE);
+                while (messages.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
+                    if (unread.get(messages.docID())) {
+                        owners.add(new AccountId(Long.parseLong(account.utf8ToString())));
+                    }
+                }
+            }
+        }
+        return owners;
     }
 
     /** Asks the store again, because the message may have been deleted while its bytes were fetched. */

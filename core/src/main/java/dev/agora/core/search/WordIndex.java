@@ -211,7 +211,7 @@ final class WordIndex implements AutoCloseable {
         });
     }
 
-    private <T> T searching(IOFunction<IndexSearcher, T> search) throws IOException {
+    <T> T searching(IOFunction<IndexSearcher, T> search) throws IOException {
         IndexSearcher searcher = searchers.acquire();
         try {
             return search.apply(searcher);
