@@ -7,9 +7,13 @@ import dev.agora.coordinator.kafka.TestNodes.Node;
 import dev.agora.spi.CoordinatorHealth.Degraded;
 import dev.agora.spi.CoordinatorHealth.Up;
 import dev.agora.spi.Payload;
+import dev.agora.spi.tck.TestContext;
+import java.lang.reflect.Proxy;
+import java.net.ServerSocket;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
@@ -56,6 +60,27 @@ class KafkaTopicTest {
                 .anyMatch(
                         entry -> entry.name().equals("message.timestamp.type") && "LogAppendTime".equals(entry.value()))
                 .anyMatch(entry -> entry.name().equals("cleanup.policy") && "delete".equals(entry.value()));
+    }
+
+    /** The client asks a frozen broker of several until a question has failed. Here its first question goes to a silent port. */
+    @Test
+    void asksAgainWhenTheBrokerThatWasAskedIsSilent() throws Exception {
+        Map<String, String> given = Map.of("brokers", broker.plain());
+        nodes.started(1, given).awaitUp();
+        try (ServerSocket frozen = new ServerSocket(0);
+                Admin silent = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + frozen.getLocalPort()));
+                TestContext context =
+                        TestContext.of(2, new KafkaProvider(), given).useTopic(nodes.topic())) {
+            AtomicBoolean isFirst = new AtomicBoolean(true);
+            Admin turning = (Admin) Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {Admin.class},
+                    (_, method, arguments) -> method.invoke(isFirst.getAndSet(false) ? silent : admin, arguments));
+
+            var state = new TopicSetup(KafkaSettings.of(context.settings()), context).look(turning);
+
+            assertThat(state).succeedsWithin(TestNodes.PATIENCE);
+        }
     }
 
     @Test
