@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.DoubleAdder;
@@ -28,7 +29,9 @@ final class MemoryRun {
             "dev.agora.core.event.ClusterEvent$StateChanged",
             "dev.agora.core.model.AccountId",
             "dev.agora.core.model.Position",
-            "java.util.ImmutableCollections$Map1");
+            "java.util.EnumMap",
+            "java.util.ImmutableCollections$MapN",
+            "java.util.Collections$UnmodifiableMap");
 
     private final Load load;
     private final OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
@@ -63,15 +66,17 @@ final class MemoryRun {
         long bytes;
         try (RecordingStream stream = new RecordingStream()) {
             stream.enable("jdk.ObjectAllocationSample").with("throttle", "2000/s");
-            stream.onEvent(
-                    "jdk.ObjectAllocationSample",
-                    event -> weights.computeIfAbsent(
-                                    event.getClass("objectClass").getName(), name -> new DoubleAdder())
-                            .add((double) event.getLong("weight")));
+            Set<Long> seen = ConcurrentHashMap.newKeySet();
+            stream.onEvent("jdk.ObjectAllocationSample", event -> {
+                // A thread's first sample weighs all that it has ever allocated.
+                if (!seen.add(event.getThread().getJavaThreadId())) {
+                    weights.computeIfAbsent(event.getClass("objectClass").getName(), name -> new DoubleAdder())
+                            .add((double) event.getLong("weight"));
+                }
+            });
             stream.startAsync();
             load.throughput(link, Shape.BULK.window(), ROUND_NANOS / 2);
             before = link.received();
-            weights.clear();
             long allocated = threads.getTotalThreadAllocatedBytes();
             load.throughput(link, Shape.BULK.window(), ROUND_NANOS);
             bytes = threads.getTotalThreadAllocatedBytes() - allocated;
