@@ -19,7 +19,7 @@ final class MboxSeparator {
     private static final Pattern LINE = Pattern.compile("From .{0,400}?\\b(" + String.join("|", MailDates.MONTHS)
             + ") +(\\d{1,2}) +(\\d{1,2}):(\\d{2})(?::(\\d{2}))?(?: +[A-Z]{2,5})?(?: +([+-]\\d{4}))?(?: +[A-Z]{2,5})?"
             + " +(\\d{4})(?: +([+-]\\d{4}))?\\b.*\\R?");
-    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ROOT)
+    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss uuuu", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
     private MboxSeparator() {}
@@ -52,6 +52,6 @@ final class MboxSeparator {
 
     /** The line for a message that came at {@code received}. */
     static String line(Instant received) {
-        return "From MAILER-DAEMON " + DATE.format(received) + "\n";
+        return "From MAILER-DAEMON " + DATE.format(MailDates.writable(received)) + "\n";
     }
 }

@@ -127,6 +127,14 @@ class MailSourceTest {
     }
 
     @Test
+    void knowsItsOwnSeparatorAtBothEndsOfTheCalendar() {
+        assertThat(MboxSeparator.date(MboxSeparator.line(Instant.parse("9999-12-31T23:59:59-01:00"))))
+                .contains(Instant.parse("9999-12-31T23:59:59Z"));
+        assertThat(MboxSeparator.date(MboxSeparator.line(Instant.parse("0000-01-01T00:00:00+01:00"))))
+                .contains(Instant.parse("0000-01-01T00:00:00Z"));
+    }
+
+    @Test
     void writesNamesAndDatesThatOtherProgramsRead() {
         assertThat(FolderNames.ofMaildir("a.b/ü")).isEqualTo(".a\\2eb.&APw-");
         assertThat(FolderNames.ofMbox("../a.b/c.sbd")).isEqualTo("&AC4-./a.b/c&AC4-sbd.mbox");

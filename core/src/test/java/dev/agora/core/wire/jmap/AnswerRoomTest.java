@@ -161,6 +161,11 @@ final class AnswerRoomTest {
     }
 
     @Test
+    void writesNoYearOfMoreThanFourDigits() {
+        assertThat(Json.date(Instant.parse("9999-12-31T23:59:59-01:00"))).isEqualTo("9999-12-31T23:59:59Z");
+    }
+
+    @Test
     void changesAllMessagesThoughTheyNeedSeveralOperations() throws Exception {
         append(
                 "Subject: s\r\n\r\n",

@@ -31,10 +31,6 @@ public final class ImapWriter {
     private static final int PIECE_BYTES = 64 * 1024;
     private static final int MOST_HELD_BYTES = 256 * 1024;
     private static final byte IN_PLACE_OF_NUL = (byte) 0x80;
-    private static final long FIRST_SECOND =
-            Instant.parse("0000-01-01T00:00:00Z").getEpochSecond();
-    private static final long LAST_SECOND =
-            Instant.parse("9999-12-31T23:59:59Z").getEpochSecond();
 
     private final List<ByteBuffer> done = new ArrayList<>(1);
 
@@ -279,8 +275,7 @@ public final class ImapWriter {
 
     /** A date with time in UTC, {@code " 1-Feb-2026 12:00:00 +0000"}; the nearest one whose year has four digits. */
     public ImapWriter internalDate(Instant date) {
-        LocalDateTime utc = LocalDateTime.ofEpochSecond(
-                Math.clamp(date.getEpochSecond(), FIRST_SECOND, LAST_SECOND), 0, ZoneOffset.UTC);
+        LocalDateTime utc = LocalDateTime.ofInstant(MailDates.writable(date), ZoneOffset.UTC);
         // String.format took a quarter of a FETCH of dates, sizes and flags.
         return raw((utc.getDayOfMonth() < 10 ? "\" " : "\"") + utc.getDayOfMonth() + "-"
                 + MailDates.MONTHS.get(utc.getMonthValue() - 1) + "-" + twoDigits(utc.getYear() / 100)
