@@ -13,7 +13,6 @@ import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import java.io.IOException;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -169,14 +168,13 @@ final class NatsDialler implements Dialler {
     }
 
     /**
-     * The URLs of a server's numeric addresses. The client cannot be given the name: it refuses one with an underscore, as containers have them. Like the
-     * client, this takes IPv6 only where the name has nothing else.
+     * The URLs of a server's numeric addresses. The client cannot be given the name: it refuses one with an underscore, as containers have them. Of IPv4
+     * and IPv6 this takes the one that Java prefers, so that the other's refusal does not hide what the server said.
      */
     private static String[] numeric(ServerAddress server) throws UnknownHostException {
         List<InetAddress> all = List.of(InetAddress.getAllByName(server.host()));
-        boolean hasIpv4 = all.stream().anyMatch(Inet4Address.class::isInstance);
         return all.stream()
-                .filter(each -> !hasIpv4 || each instanceof Inet4Address)
+                .filter(all.getFirst().getClass()::isInstance)
                 .map(each -> "nats://" + new ServerAddress(each.getHostAddress(), server.port()))
                 .toArray(String[]::new);
     }

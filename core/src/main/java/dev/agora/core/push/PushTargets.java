@@ -1,9 +1,11 @@
 package dev.agora.core.push;
 
 import dev.agora.core.runtime.Hosts;
+import dev.agora.core.security.AddressRange;
 import dev.agora.core.security.AddressRanges;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -34,6 +36,9 @@ final class PushTargets extends SystemDefaultDnsResolver {
             "fe80::/10",
             "ff00::/8"));
 
+    /** NAT64 passes these on to the IPv4 address in their last four octets (RFC 6052 §2.1). */
+    private static final AddressRange TRANSLATED = AddressRange.parse("64:ff9b::/96");
+
     private final AddressRanges allowed;
     private final Supplier<Set<String>> members;
 
@@ -55,14 +60,20 @@ final class PushTargets extends SystemDefaultDnsResolver {
     }
 
     boolean isOpen(InetAddress given) {
-        InetAddress address = unmapped(given);
+        InetAddress address = TRANSLATED.contains(given) ? translated(given) : unmapped(given);
         return allowed.contains(address)
+                || allowed.contains(given)
                 || (!PRIVATE.contains(address) && members.get().stream().noneMatch(member -> isAt(member, address)));
     }
 
     /** A member may have a name, and IPv6 addresses have many spellings. */
     private static boolean isAt(String member, InetAddress address) {
         return Hosts.addresses(member).contains(address);
+    }
+
+    private static InetAddress translated(InetAddress address) {
+        return InetAddress.ofLiteral(
+                Integer.toUnsignedString(ByteBuffer.wrap(address.getAddress()).getInt(12)));
     }
 
     /** An AAAA record can give an IPv4 address in the form of IPv6, and a connection then goes to that address (RFC 4291 §2.5.5.2). */

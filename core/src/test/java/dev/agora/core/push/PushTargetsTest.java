@@ -37,6 +37,9 @@ class PushTargetsTest {
                 "fc00::1",
                 "::ffff:127.0.0.1",
                 "64:ff9b::7f00:1",
+                "64:ff9b::169.254.169.254",
+                "64:ff9b::198.51.100.7",
+                "64:ff9b:1::93.184.215.14",
                 "2002:7f00:1::",
                 "2001:db8::7"
             })
@@ -45,7 +48,7 @@ class PushTargetsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"93.184.215.14", "2606:2800:21f:cb07::1", "10.1.2.3"})
+    @ValueSource(strings = {"93.184.215.14", "2606:2800:21f:cb07::1", "10.1.2.3", "64:ff9b::193.184.215.14"})
     void takesPublicAddressesAndThoseThatTheOperatorAllows(String address) throws UnknownHostException {
         assertThat(TARGETS.isOpen(InetAddress.getByName(address))).isTrue();
     }

@@ -80,7 +80,7 @@ final class Relations {
         if (isOpen && values.list("lmtp.trusted-ips", String.class).isEmpty()) {
             values.refuse(
                     "lmtp.bind-addr",
-                    "lets others deliver mail: name your MTA in lmtp.trusted-ips, or 0.0.0.0/0 for everybody who reaches that port");
+                    "lets others deliver mail: name your MTA in lmtp.trusted-ips, or 0.0.0.0/0 and ::/0 for everybody who reaches that port");
         }
     }
 
