@@ -51,6 +51,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Typed reads of one snapshot of the state, valid as long as the underlying reader. Messages:
@@ -93,11 +94,13 @@ public final class MailReads {
         return state.find(Table.ADDRESSES, Keys.text(address)).flatMap(id -> account(new AccountId(Keys.number(id))));
     }
 
-    /** The account that gets the mail to an address in lower case, whichever way its domain is spelled, and also if its letters are decomposed. */
+    /** The account that gets the mail to an address in lower case, whichever way its domain is spelled, and also if its letters are decomposed, or an i was a Turkish İ. */
     public Optional<StoredAccount> recipient(String address) {
         String composed = LinearText.composed(address);
-        return inEitherSpelling(address)
-                .or(() -> composed.equals(address) ? Optional.empty() : inEitherSpelling(composed));
+        return Stream.of(address, composed, composed.replace("i\u0307", "i"))
+                .distinct()
+                .flatMap(form -> inEitherSpelling(form).stream())
+                .findFirst();
     }
 
     private Optional<StoredAccount> inEitherSpelling(String address) {

@@ -63,6 +63,13 @@ class InternationalDomainTest {
     }
 
     @Test
+    void findsAUserByATurkishCapital() {
+        AccountId ipek = create("ipek@example.org");
+
+        assertThat(owner("İpek@example.org")).isEqualTo(ipek);
+    }
+
+    @Test
     void takesNoOtherDomainForASpelling() {
         create("ann@fass.example");
 
