@@ -10,17 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Imports the blocked addresses of an unused data directory, for {@link DirectoryImport}. Blocks its thread. */
-record BlockImport(MessageImport.Target cluster) {
-    private static final Logger log = LoggerFactory.getLogger(BlockImport.class);
-
+record BlockImport(MessageImport.Target cluster, Progress progress) {
     /** @param isOwn whether the source is of this cluster, which may have lifted its blocks since */
     void run(Store source, boolean isOwn) throws IOException {
         List<BlockChange> all = source.read(MailReads::blocks);
-        List<BlockChange> taken = isOwn ? cluster.store().read(here -> news(all, here)) : all;
+        List<BlockChange> taken = isOwn ? news(all) : all;
         try (SideBySide steps = new SideBySide()) {
             for (BlockChange block : taken) {
                 steps.add(() -> Appends.write(cluster.writer(), new Command.ChangeBlock(block)));
@@ -29,21 +25,20 @@ record BlockImport(MessageImport.Target cluster) {
     }
 
     /** The changes that are known to be later than all that the cluster has said of their ranges. */
-    private static List<BlockChange> news(List<BlockChange> changes, MailReads here) {
-        Map<String, BlockChange> known =
-                here.blocks().stream().collect(Collectors.toMap(BlockChange::range, row -> row));
-        Instant now = here.time();
+    private List<BlockChange> news(List<BlockChange> changes) {
+        Map<String, BlockChange> known = cluster.store().read(MailReads::blocks).stream()
+                .collect(Collectors.toMap(BlockChange::range, row -> row));
+        Instant now =
+                cluster.store().read(MailReads::time); // Second, so that it is no earlier than the removal of any row.
         List<BlockChange> news = new ArrayList<>();
         for (BlockChange change : changes) {
             BlockChange row = known.get(change.range());
             if (row == null ? change.saidAt().isAfter(now.minus(BlockChange.KEPT)) : change.isAfter(row)) {
                 news.add(change);
             } else if (row == null && change.isInForce(now)) {
-                log.warn(
-                        "the block of {} is not imported: it is of {}, and the cluster may have lifted it since;"
-                                + " 'agora address block' makes it anew",
-                        change.range(),
-                        change.saidAt());
+                progress.leftOut(
+                        "the block of " + change.range(),
+                        "it is older than a week, and the cluster may have lifted it since; 'agora address block' makes it anew");
             }
         }
         return news;

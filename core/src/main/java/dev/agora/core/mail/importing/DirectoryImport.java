@@ -173,6 +173,15 @@ public final class DirectoryImport {
         Collection<Taken> taken = importAccounts(source, store, since, sinceHere);
         deferral.set(false);
         lost.ifPresent(access -> taken.forEach(ids -> access.compare(ids.there, ids.here)));
+        if (isWhole) { // Before the mail too: whoever reviews the rights meanwhile must see them all.
+            for (StoredAccount account : new SourceAccounts(store)) {
+                new AccountDetails(cluster, store, account, counts)
+                        .grant(
+                                ImportMark.of(cluster, source.cluster(), account)
+                                        .rights(),
+                                other -> restored(source, other));
+            }
+        }
         boolean mayReplace = own.isEmpty() && cluster.store().read(MailReads::hasDeletedAccounts);
         try (Appends appends = new Appends(cluster, counts)) {
             for (Taken ids : taken) {
@@ -190,16 +199,7 @@ public final class DirectoryImport {
             }
             appends.finish();
         }
-        if (isWhole) {
-            for (StoredAccount account : new SourceAccounts(store)) {
-                new AccountDetails(cluster, store, account, counts)
-                        .grant(
-                                ImportMark.of(cluster, source.cluster(), account)
-                                        .rights(),
-                                other -> restored(source, other));
-            }
-        }
-        new BlockImport(cluster).run(store, own.isPresent());
+        new BlockImport(cluster, counts).run(store, own.isPresent());
     }
 
     /** The ids of an account in the source and in the cluster. */

@@ -267,10 +267,8 @@ final class Backups {
         begin();
         try {
             boolean isWhole = parts.imports.mayRestore(theirs);
-            if (!isWhole && !theirs.equals(cluster) && !arguments.path("merge").asBoolean()) {
-                throw new AdminException("the backup is of cluster " + theirs + ", and this is cluster " + cluster
-                        + ", which has accounts. If a restore of this backup brought them, that has ended. Otherwise restore into an"
-                        + " empty cluster, or add --merge to import accounts and mail beside those that are here");
+            if (!isWhole && !arguments.path("merge").asBoolean()) {
+                requireNoMerge(theirs, cluster);
             }
             if (isWhole) {
                 parts.imports.expectRestore(theirs);
@@ -285,6 +283,21 @@ final class Backups {
             throw new IOException(gone.getMessage(), gone);
         } finally {
             end();
+        }
+    }
+
+    /** Refuses a backup that could only come in beside other data. */
+    private void requireNoMerge(ClusterId theirs, ClusterId cluster) throws AdminException {
+        Optional<String> other = parts.imports.beingRestored();
+        if (other.isPresent()) {
+            throw new AdminException(
+                    "the backup is of cluster " + theirs + ", and the restore of a backup of cluster " + other.get()
+                            + " has not ended. Let that end, give it up by 'agora restore --abandon', or add --merge to import accounts and mail beside it");
+        }
+        if (!theirs.equals(cluster)) {
+            throw new AdminException("the backup is of cluster " + theirs + ", and this is cluster " + cluster
+                    + ", which has accounts. If a restore of this backup brought them, that has ended. Otherwise restore into an"
+                    + " empty cluster, or add --merge to import accounts and mail beside those that are here");
         }
     }
 

@@ -187,14 +187,19 @@ final class Imports implements AutoCloseable {
         target.requireSpace();
     }
 
-    /** Whether a backup of {@code cluster} gives this one everything: it has no accounts, or a restore of that backup has begun. */
+    /** Whether a backup of {@code cluster} gives this one everything: a restore of that backup has begun, or none has and it has no accounts. */
     boolean mayRestore(ClusterId cluster) {
-        return !store.read(MailReads::hasAccounts) || unfinished().contains(cluster.toString());
+        return beingRestored().map(cluster.toString()::equals).orElseGet(() -> !store.read(MailReads::hasAccounts));
+    }
+
+    /** The id of the cluster whose backup is being restored, by any node; also when that was interrupted. */
+    Optional<String> beingRestored() {
+        return unfinished().stream().filter(job -> !job.startsWith(MERGE)).findFirst();
     }
 
     /** Whether the cluster has no accounts, or a restore into an empty one has not ended. */
     boolean lacksItsData() {
-        return !store.read(MailReads::hasAccounts) || unfinished().stream().anyMatch(job -> !job.startsWith(MERGE));
+        return !store.read(MailReads::hasAccounts) || beingRestored().isPresent();
     }
 
     /** The restore and the merges that have begun on any node, and not ended. */
@@ -265,7 +270,7 @@ final class Imports implements AutoCloseable {
         note(jobs -> Stream.concat(jobs, Stream.of(MERGE + cluster)));
     }
 
-    /** The same for a restore, in place of an earlier one: an account that is added while the files arrive must not make all other addresses bounce. */
+    /** The same for a restore: an account that is added while the files arrive must not make all other addresses bounce. */
     void expectRestore(ClusterId cluster) throws IOException {
         note(jobs ->
                 Stream.concat(merges(jobs).filter(job -> !job.equals(MERGE + cluster)), Stream.of(cluster.toString())));

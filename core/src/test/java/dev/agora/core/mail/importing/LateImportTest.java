@@ -18,7 +18,6 @@ import dev.agora.core.store.command.CommandCodec;
 import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.row.BlockChange;
-import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,8 +85,7 @@ class LateImportTest {
             old.write(block("192.0.2.2/32", now.minus(Duration.ofDays(6))));
         }
         UnusedReplica old = new UnusedReplica(home.resolve("old"), new ClusterId(1, 2), Optional.empty());
-        try (SingleNodeMail kept = new SingleNodeMail(home.resolve("kept"));
-                LogLines log = new LogLines(BlockImport.class.getName())) {
+        try (SingleNodeMail kept = new SingleNodeMail(home.resolve("kept"))) {
             kept.write(new Command.CreateAccount(ANN, "hash"));
             DirectoryImport work = new DirectoryImport(kept.importTarget(), Progress.NONE);
 
@@ -95,7 +93,7 @@ class LateImportTest {
             assertThat(kept.store.read(MailReads::blocks))
                     .extracting(BlockChange::range)
                     .containsExactly("192.0.2.2/32");
-            assertThat(log.with("WARN", "192.0.2.1/32")).hasSize(1);
+            assertThat(work.leftOut()).isOne();
 
             work.run(old, Optional.empty());
             assertThat(kept.store.read(MailReads::blocks))

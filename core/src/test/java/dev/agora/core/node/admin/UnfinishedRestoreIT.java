@@ -3,6 +3,7 @@ package dev.agora.core.node.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.admin.AdminServer;
 import dev.agora.core.admin.AdminServers;
 import dev.agora.core.bootstrap.terminal.ExitCode;
@@ -13,6 +14,7 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.importing.Progress;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.Listing;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.node.CommandLine;
@@ -21,6 +23,7 @@ import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ScramLogins;
 import dev.agora.core.security.StoredScram;
@@ -35,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,6 +121,40 @@ class UnfinishedRestoreIT {
         var _ = imports.merge(home.resolve("backup"), third, Progress.NONE);
 
         assertThat(imports.mayRestore(FORMER)).isTrue();
+    }
+
+    /** Else the second one would end the first, and mail for the accounts that are on their way would bounce. */
+    @Test
+    void beginsNoSecondRestoreWhileTheFilesOfOneArrive() throws Exception {
+        ClusterId third = new ClusterId(0, 3);
+        imports.expectRestore(FORMER);
+
+        assertThat(imports.mayRestore(third)).isFalse();
+        assertThat(imports.mayRestore(FORMER)).isTrue();
+
+        var _ = imports.abandon(JsonNodeFactory.instance.objectNode());
+        assertThat(imports.mayRestore(third)).isTrue();
+    }
+
+    @Test
+    void givesTheRolesBackBeforeAnyMail() throws IOException {
+        Path backup = backupOfAnn();
+        try (SingleNodeMail former = new SingleNodeMail(backup)) {
+            var _ = former.accounts.edit(ANN).setRole(AdminRole.ADMIN);
+            former.deliver(ANN, "text");
+        }
+        List<AdminRole> seen = new CopyOnWriteArrayList<>();
+        node.log.before(
+                Command.Append.class,
+                () -> seen.add(node.accounts
+                        .list(Listing.Request.FIRST)
+                        .rows()
+                        .getFirst()
+                        .role()));
+
+        var _ = imports.restore(backup, FORMER, Progress.NONE);
+
+        assertThat(seen).containsExactly(AdminRole.ADMIN);
     }
 
     @Test
