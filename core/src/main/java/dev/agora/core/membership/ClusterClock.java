@@ -51,12 +51,13 @@ public final class ClusterClock implements WallClock, AutoCloseable {
     private final NodeRpc rpc;
     private final Duration timeout;
     private final Supplier<List<NodeId>> voters;
-    private final Supplier<Instant> remembered;
+    private final Supplier<Instant> commandTime;
     private final Lane lane = new Lane("cluster-clock");
     private final Map<NodeId, Reading> readings = new HashMap<>();
     /** Whose answer is on its way. */
     private final Set<NodeId> asked = new HashSet<>();
 
+    private Instant lastLogged = Instant.EPOCH;
     private @Nullable Reading own;
     /** Published to all threads; null until the clocks of a majority of the voters are known. */
     private volatile @Nullable Reading agreed;
@@ -72,7 +73,7 @@ public final class ClusterClock implements WallClock, AutoCloseable {
      *
      * @param machine this machine's clock
      * @param voters the voters of the group; empty while this node is in none
-     * @param remembered a time that had come before this start; it counts where the voters' clocks contradict each other
+     * @param commandTime that of the last entry; asked only while the voters' clocks contradict each other, and may block
      */
     public ClusterClock(
             WallClock machine,
@@ -81,14 +82,14 @@ public final class ClusterClock implements WallClock, AutoCloseable {
             NodeRpc rpc,
             Duration timeout,
             Supplier<List<NodeId>> voters,
-            Supplier<Instant> remembered) {
+            Supplier<Instant> commandTime) {
         this.machine = machine;
         this.ticker = ticker;
         this.membership = membership;
         this.rpc = rpc;
         this.timeout = timeout;
         this.voters = voters;
-        this.remembered = remembered;
+        this.commandTime = commandTime;
         rpc.serveAsync(
                 METHOD,
                 (_, _) -> CompletableFuture.completedFuture(ClockAnswer.newBuilder()
@@ -207,10 +208,13 @@ public final class ClusterClock implements WallClock, AutoCloseable {
         }
     }
 
+    /** The agreed time goes on, unless the log is further, or has been set back. */
     private Instant believed(long now) {
         Reading last = lastAgreed;
-        Instant before = remembered.get();
-        return last == null || before.isAfter(last.at(now)) ? before : last.at(now);
+        Instant logged = commandTime.get();
+        boolean wasSetBack = logged.isBefore(lastLogged.minus(TOLERANCE));
+        lastLogged = logged;
+        return last == null || wasSetBack || logged.isAfter(last.at(now)) ? logged : last.at(now);
     }
 
     /** Publishes what is wrong; one line for each change. */

@@ -68,6 +68,7 @@ import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.Store;
 import dev.agora.core.store.blob.Blobs;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.rocks.RocksStore;
@@ -77,7 +78,6 @@ import dev.agora.core.store.write.OperationWriter;
 import dev.agora.core.wire.jmap.JmapService;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -158,9 +158,8 @@ public final class NodeAssembly {
         DiskGuard.Parts guarded = new DiskGuard.Parts(disk, membership, raft, store);
         DiskGuard guard = closing.add("disk guard", DiskGuard.start(guarded, config.minFreeBytes(), ticker));
         StoreSecret stored = StoreSecret.open(secret, directory.path(), random);
-        ClusterClock time = clusterClock(membership, raft, store);
-        ServedRows rows =
-                ServedRows.start(config, closing, store, raft, identity.node(), new Sources(time, ticker, random));
+        ServedRows rows = ServedRows.start(config, closing, store, raft, identity.node(), sources);
+        ClusterClock time = clusterClock(membership, raft, rows.store());
         Replication replication = new Replication(identity.node(), membership, store, rows, raft, stored, time, guard);
         closing.add("coordinator threads", threads);
         ClusterBus bus = closing.add("bus", bus(replication, boot, directory));
@@ -388,10 +387,7 @@ public final class NodeAssembly {
         return new Sources(replication.clock(), ticker, random);
     }
 
-    private ClusterClock clusterClock(GossipMembership membership, RaftNode raft, RocksStore store) {
-        // A front end remembers no time. It stamps no entry either, so its own clock may decide.
-        Supplier<Instant> remembered =
-                config.cluster().replica() == ReplicaKind.NONE ? clock::instant : () -> store.read(MailReads::time);
+    private ClusterClock clusterClock(GossipMembership membership, RaftNode raft, Store store) {
         return closing.add(
                 "cluster clock",
                 new ClusterClock(
@@ -401,7 +397,7 @@ public final class NodeAssembly {
                         raft.rpc(),
                         config.raft().rpcTimeout(),
                         () -> raft.status().voters(),
-                        remembered));
+                        () -> store.read(MailReads::time)));
     }
 
     private OperationWriter writer(Replication replication) {

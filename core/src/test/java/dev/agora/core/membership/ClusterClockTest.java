@@ -37,6 +37,8 @@ class ClusterClockTest {
     private final long startNanos = ticker.nanos();
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
 
+    private volatile Instant commandTime = START;
+
     @AfterEach
     void stop() {
         nodes.forEach(node -> node.clock.close());
@@ -128,6 +130,18 @@ class ClusterClockTest {
         }
     }
 
+    @Test
+    void followsTheLogBackWhileOneOfTwoIsAhead() {
+        commandTime = START.plus(Duration.ofDays(400));
+        start(3, Duration.ZERO, Duration.ofDays(500));
+        ClusterClock clock = nodes.getLast().clock;
+        Awaitility.await().atMost(LIMIT).until(() -> clock.confirmed().isPresent());
+
+        commandTime = START;
+
+        Awaitility.await().atMost(LIMIT).until(() -> clock.instant().isBefore(START.plus(HOUR)));
+    }
+
     /** The right time. */
     private Instant now() {
         return START.plusNanos(ticker.nanos() - startNanos);
@@ -176,7 +190,7 @@ class ClusterClockTest {
                         looks.incrementAndGet();
                         return voters;
                     },
-                    () -> START);
+                    () -> commandTime);
         }
 
         void looked(int times) {

@@ -61,6 +61,7 @@ public record MailServices(
                         parts.bodies::readIntact,
                         parts.relay,
                         parts.writer,
+                        replication.clock(),
                         replication::isShortOfSpace);
         DeliveryService delivery = new ReplicatedDelivery(
                 store,

@@ -23,7 +23,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +57,6 @@ public final class Erasure implements AutoCloseable {
     private final Settings settings;
     private final RocksStore store;
     private final DiskGauge disk;
-    private final WallClock clock;
     private final Lane lane = new Lane("erasure");
     private final Repeats failures = new Repeats(Duration.ofDays(1));
 
@@ -80,7 +78,7 @@ public final class Erasure implements AutoCloseable {
     record Settings(Duration interval, OptionalLong minFreeBytes) {}
 
     /** Does nothing until it is started; keeps its file in {@code folder}. */
-    Erasure(Path folder, NodeId node, Settings settings, RocksStore store, DiskGauge disk, WallClock clock) {
+    Erasure(Path folder, NodeId node, Settings settings, RocksStore store, DiskGauge disk) {
         this.file = folder.resolve("ERASED");
         this.node = node;
         this.intervalDays =
@@ -88,36 +86,35 @@ public final class Erasure implements AutoCloseable {
         this.settings = settings;
         this.store = store;
         this.disk = disk;
-        this.clock = clock;
     }
 
     /** Looks each minute from now on; {@code index} does for the search index what is done for the store. */
-    void start(Runnable index, OperationWriter writer) {
-        var _ = lane.after(LOOK, () -> run(index, writer));
+    void start(Runnable index, OperationWriter writer, WallClock clock) {
+        var _ = lane.after(LOOK, () -> run(index, writer, clock));
     }
 
-    private void run(Runnable index, OperationWriter writer) {
+    private void run(Runnable index, OperationWriter writer, WallClock clock) {
         Duration rest = LOOK;
         try {
-            look(index, writer::catchUp);
+            look(index, writer, clock);
             if (store.wantsCheckpoint() && !hasNewEntry) {
                 hasNewEntry = writer.writeNoOp();
                 rest = BETWEEN_STEPS;
             }
         } finally {
-            var _ = lane.after(rest, () -> run(index, writer));
+            var _ = lane.after(rest, () -> run(index, writer, clock));
         }
     }
 
-    /** Begins what is due, and takes one step. Blocks. {@code catchUp} is false when this replica may be behind the others. */
-    void look(Runnable index, BooleanSupplier catchUp) {
+    /** Begins what is due, and takes one step. Blocks. */
+    void look(Runnable index, OperationWriter writer, WallClock clock) {
         Rewrite rewrite = store.rewrite();
-        attempt(() -> takeTurn(rewrite, index, catchUp));
+        attempt(() -> takeTurn(rewrite, index, writer, clock));
         attempt(() -> moveMessages(rewrite)); // Also when the turn has failed: it may make the room.
     }
 
     /** Erases when that was last done in another interval, also in a later one: the clock may have been wrong. */
-    private void takeTurn(Rewrite rewrite, Runnable index, BooleanSupplier catchUp) throws IOException {
+    private void takeTurn(Rewrite rewrite, Runnable index, OperationWriter writer, WallClock clock) throws IOException {
         Optional<Instant> now = clock.confirmed();
         if (intervalDays == 0 || now.isEmpty()) {
             return;
@@ -126,7 +123,7 @@ public final class Erasure implements AutoCloseable {
         String turn = Long.toString(Math.floorDiv(day + node.value(), intervalDays));
         if (Files.exists(file)) {
             // A replica that was away lacks the deletions, and needs its room for a copy of the store.
-            if (Files.readString(file, StandardCharsets.ISO_8859_1).equals(turn) || !catchUp.getAsBoolean()) {
+            if (Files.readString(file, StandardCharsets.ISO_8859_1).equals(turn) || !writer.catchUp()) {
                 return;
             }
             requireWritable(rewrite.tableBytes(), reserveBytes());

@@ -14,6 +14,7 @@ import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.WallClock;
 import dev.agora.core.search.MailSearch;
 import dev.agora.core.search.MessageSource;
 import dev.agora.core.search.RemoteSearch;
@@ -61,8 +62,7 @@ public record ServedRows(
                             node,
                             new Erasure.Settings(config.eraseInterval(), config.minFreeBytes()),
                             own,
-                            DiskGauge.of(folder),
-                            sources.clock()));
+                            DiskGauge.of(folder)));
             return new ServedRows(own, raft, Optional.empty(), Optional.of(erasure), timeout);
         }
         if (own.lastApplied().index() > 0) {
@@ -113,6 +113,7 @@ public record ServedRows(
             MessageSource source,
             ChangeRelay relay,
             OperationWriter writer,
+            WallClock clock,
             BooleanSupplier isShortOfSpace) {
         if (remote.isPresent()) {
             return new RemoteSearch(remote.get(), timeout);
@@ -121,7 +122,7 @@ public record ServedRows(
                 closing.add("search", new MailSearch(config.dataPath().resolve(DataDirectory.SEARCH), store, source));
         search.spareSpaceWhile(isShortOfSpace);
         relay.tellOfMail(search);
-        erasure.ifPresent(ofReplica -> ofReplica.start(search::erase, writer));
+        erasure.ifPresent(ofReplica -> ofReplica.start(search::erase, writer, clock));
         RemoteSearch.serve(raft.rpc(), search, store);
         return search;
     }

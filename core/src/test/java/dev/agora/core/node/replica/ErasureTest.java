@@ -267,9 +267,8 @@ class ErasureTest {
                         new NodeId(id),
                         new Erasure.Settings(interval, OptionalLong.of(RESERVE)),
                         node.store,
-                        () -> new DiskSpace(RESERVE + freeBytes, Long.MAX_VALUE),
-                        () -> now)
-                .look(() -> erased.add(now), node.writer::catchUp);
+                        () -> new DiskSpace(RESERVE + freeBytes, Long.MAX_VALUE))
+                .look(() -> erased.add(now), node.writer, () -> now);
     }
 
     /** Makes an account with messages of these sizes, which cannot be compressed. */
