@@ -57,7 +57,9 @@ public final class ClusterClock implements WallClock, AutoCloseable {
     /** Whose answer is on its way. */
     private final Set<NodeId> asked = new HashSet<>();
 
+    /** The command time when it was last asked for. */
     private Instant lastLogged = Instant.EPOCH;
+
     private @Nullable Reading own;
     /** Published to all threads; null until the clocks of a majority of the voters are known. */
     private volatile @Nullable Reading agreed;

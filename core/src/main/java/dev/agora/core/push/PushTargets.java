@@ -71,6 +71,7 @@ final class PushTargets extends SystemDefaultDnsResolver {
         return Hosts.addresses(member).contains(address);
     }
 
+    /** Java reads a single number as a whole IPv4 address. */
     private static InetAddress translated(InetAddress address) {
         return InetAddress.ofLiteral(
                 Integer.toUnsignedString(ByteBuffer.wrap(address.getAddress()).getInt(12)));

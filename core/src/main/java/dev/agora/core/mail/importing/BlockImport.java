@@ -28,8 +28,8 @@ record BlockImport(MessageImport.Target cluster, Progress progress) {
     private List<BlockChange> news(List<BlockChange> changes) {
         Map<String, BlockChange> known = cluster.store().read(MailReads::blocks).stream()
                 .collect(Collectors.toMap(BlockChange::range, row -> row));
-        Instant now =
-                cluster.store().read(MailReads::time); // Second, so that it is no earlier than the removal of any row.
+        // Read after the rows, so that it is no earlier than the removal of any.
+        Instant now = cluster.store().read(MailReads::time);
         List<BlockChange> news = new ArrayList<>();
         for (BlockChange change : changes) {
             BlockChange row = known.get(change.range());

@@ -268,7 +268,7 @@ final class Backups {
         try {
             boolean isWhole = parts.imports.mayRestore(theirs);
             if (!isWhole && !arguments.path("merge").asBoolean()) {
-                requireNoMerge(theirs, cluster);
+                requireOwnBackup(theirs, cluster);
             }
             if (isWhole) {
                 parts.imports.expectRestore(theirs);
@@ -286,8 +286,8 @@ final class Backups {
         }
     }
 
-    /** Refuses a backup that could only come in beside other data. */
-    private void requireNoMerge(ClusterId theirs, ClusterId cluster) throws AdminException {
+    /** Without {@code --merge}, only the cluster's own backup comes in beside other data, and not during a restore. */
+    private void requireOwnBackup(ClusterId theirs, ClusterId cluster) throws AdminException {
         Optional<String> other = parts.imports.beingRestored();
         if (other.isPresent()) {
             throw new AdminException(
