@@ -165,15 +165,22 @@ class ClientCertificatesIT {
     }
 
     @Test
-    void startsWithAValidCertificateWhereverTheClockWent() throws IOException {
-        for (int days : List.of(3650, 0)) {
-            ahead.set(Duration.ofDays(days));
-
-            try (ClientCertificates here = start(FileUse.SELF_SIGNED, "secret")) {
-                assertThat(here.shown().getFirst().chain().isValid(NOW.plus(ahead.get())))
-                        .isTrue();
-            }
+    void getsAValidCertificateWhereverTheClockWent() throws IOException {
+        ahead.set(Duration.ofDays(3650));
+        try (ClientCertificates here = start(FileUse.SELF_SIGNED, "secret")) {
+            assertThat(isValid(here)).isTrue();
         }
+
+        ahead.set(Duration.ZERO);
+        try (ClientCertificates here = start(FileUse.SELF_SIGNED, "secret")) {
+            assertThat(isValid(here)).as("while NTP may still set the clock").isFalse();
+            ahead.set(SelfSignedRenewal.PATIENCE);
+            Awaitility.await().atMost(LIMIT).until(() -> isValid(here));
+        }
+    }
+
+    private boolean isValid(ClientCertificates certificates) {
+        return certificates.shown().getFirst().chain().isValid(Instant.now().plus(ahead.get()));
     }
 
     @Test
