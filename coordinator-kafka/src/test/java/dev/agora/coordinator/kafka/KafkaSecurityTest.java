@@ -102,6 +102,19 @@ class KafkaSecurityTest {
     }
 
     @Test
+    void aCertificateForAnotherNameIsAConfigError() {
+        CoordinatorException failure = nodes.refused(Map.of(
+                "brokers",
+                broker.tls().replace("127.0.0.1", "localhost"),
+                "securityProtocol",
+                "SSL",
+                "tlsCa",
+                broker.authority().issue("node").trustedPem()));
+        assertThat(failure.code()).as(failure.getMessage()).isEqualTo("CERTIFICATE_OF_ANOTHER_NAME");
+        assertThat(failure).hasMessageContainingAll("localhost", "connect by a name it is made out to");
+    }
+
+    @Test
     void aClientCertificateOfAnotherAuthorityIsAConfigError() throws Exception {
         TlsMaterial foreign = new TestAuthority("foreign").issue("node");
         String trusted = broker.authority().issue("node").trustedPem();

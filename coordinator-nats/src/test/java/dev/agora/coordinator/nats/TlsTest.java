@@ -100,6 +100,16 @@ class TlsTest {
     }
 
     @Test
+    void aServerCertificateForAnotherNameIsRefused() throws Exception {
+        try (NatsServer server = running(false)) {
+            CoordinatorException failure = nodes.refused(
+                    Map.of("addresses", "localhost:" + server.port(), "useTls", "true", "tlsCa", client.trustedPem()));
+            assertThat(failure.code()).isEqualTo("CERTIFICATE_OF_ANOTHER_NAME");
+            assertThat(failure).hasMessageContainingAll("localhost", "connect by a name it is made out to");
+        }
+    }
+
+    @Test
     void aServerCertificateThatExpiredIsToldWithItsDay() throws Exception {
         Instant yesterday = Instant.now().minus(Duration.ofDays(1));
         TlsMaterial old = new DatedAuthority().issue(yesterday.minus(Duration.ofDays(9)), yesterday);

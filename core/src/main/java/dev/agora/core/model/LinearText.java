@@ -35,6 +35,11 @@ public final class LinearText {
         return plain.toLowerCase(Locale.ROOT);
     }
 
+    /** Without the second dot that {@link #lower} leaves on the i of a Turkish {@code İ}. */
+    public static String undotted(String lowered) {
+        return lowered.replace("i\u0307", "i");
+    }
+
     private static boolean heapsSigmas(String text) {
         int inWord = 0;
         for (int at = text.indexOf('Σ'); at >= 0 && at < text.length() && inWord <= MOST_SIGMAS; at++) {

@@ -33,12 +33,9 @@ final class NewAddress {
                 : Optional.of("senders write some of its letters in another form, so give '" + usual + "'");
     }
 
-    /**
-     * Composed (RFC 6532 §3.1), with a domain without full-width letters and the like (UTS #46 §5), and without the second dot
-     * that the lower case of the Turkish İ leaves on an i.
-     */
+    /** Undotted and composed (RFC 6532 §3.1), with a domain without full-width letters and the like (UTS #46 §5). */
     private static String usual(String address) {
-        String plain = address.replace("i\u0307", "i");
+        String plain = LinearText.undotted(address);
         int domain = plain.indexOf('@');
         return LinearText.composed(plain.substring(0, domain))
                 + LinearText.lower(LinearText.normalized(plain.substring(domain), Normalizer.Form.NFKC));

@@ -97,7 +97,7 @@ public final class MailReads {
     /** The account that gets the mail to an address in lower case, whichever way its domain is spelled, and also if its letters are decomposed, or an i was a Turkish İ. */
     public Optional<StoredAccount> recipient(String address) {
         String composed = LinearText.composed(address);
-        return Stream.of(address, composed, composed.replace("i\u0307", "i"))
+        return Stream.of(address, composed, LinearText.undotted(composed))
                 .distinct()
                 .flatMap(form -> inEitherSpelling(form).stream())
                 .findFirst();

@@ -270,7 +270,7 @@ final class Imports implements AutoCloseable {
         note(jobs -> Stream.concat(jobs, Stream.of(MERGE + cluster)));
     }
 
-    /** The same for a restore: an account that is added while the files arrive must not make all other addresses bounce. */
+    /** The same for a restore, in place of an earlier one: an account that is added while the files arrive must not make all other addresses bounce. */
     void expectRestore(ClusterId cluster) throws IOException {
         note(jobs ->
                 Stream.concat(merges(jobs).filter(job -> !job.equals(MERGE + cluster)), Stream.of(cluster.toString())));

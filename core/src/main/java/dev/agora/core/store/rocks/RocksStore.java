@@ -425,7 +425,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         blobs.replaced();
         listener.replaced();
         read(reads -> reads.ofEachAccount(account -> Map.entry(account.id(), account.position()))).stream()
-                .filter(at -> !firstNew.isAfter(at.getValue())) // Each one wakes the devices of its user.
+                .filter(at -> !firstNew.isAfter(at.getValue())) // Push would wake unchanged accounts too.
                 .forEach(at -> moved(at.getKey(), EnumSet.allOf(ChangeType.class), at.getValue()));
         return true;
     }
