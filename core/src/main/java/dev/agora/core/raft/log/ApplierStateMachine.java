@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * Joins Ratis to a {@link LogApplier}. Apply, snapshot and install run on Ratis' updater thread, one at a time; entries that the applier has
  * stored already are skipped, unread where possible, so each is applied exactly once.
  */
-public final class ApplierStateMachine extends BaseStateMachine {
+public final class ApplierStateMachine extends BaseStateMachine implements LogFailure {
     private static final Logger log = LoggerFactory.getLogger(ApplierStateMachine.class);
     private static final Duration APPLIED_POLL = Duration.ofMillis(10);
 
@@ -291,6 +291,11 @@ public final class ApplierStateMachine extends BaseStateMachine {
             onLogFailed.accept(cause);
             Thread.ofVirtual().name("raft-log-failed").start(this::closeReplica);
         }
+    }
+
+    @Override
+    public boolean hasLogFailed() {
+        return logFailed.get();
     }
 
     /** Ratis calls this before it closes the log. */

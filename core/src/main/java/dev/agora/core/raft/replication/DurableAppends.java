@@ -1,5 +1,6 @@
 package dev.agora.core.raft.replication;
 
+import dev.agora.core.raft.log.LogFailure;
 import java.io.IOException;
 import java.util.List;
 import java.util.Queue;
@@ -54,7 +55,7 @@ final class DurableAppends {
         } else {
             answer = FollowerRules.append(division, request);
         }
-        return answer.thenCompose(reply -> onceOnDisk(reply, log, maxPauses));
+        return answer.thenCompose(reply -> onceOnDisk(reply, division, maxPauses));
     }
 
     private static boolean replaces(LogEntryProto entry, RaftLog log) {
@@ -64,9 +65,16 @@ final class DurableAppends {
 
     /** Fails when the disk takes longer than the leader waits; the leader then sends the entries again. */
     private CompletableFuture<AppendEntriesReplyProto> onceOnDisk(
-            AppendEntriesReplyProto reply, RaftLog log, long pausesLeft) {
-        if (reply.getResult() != AppendResult.SUCCESS
-                || (!isTruncating() && log.getFlushIndex() >= reply.getMatchIndex())) {
+            AppendEntriesReplyProto reply, RaftServer.Division division, long pausesLeft) {
+        if (reply.getResult() != AppendResult.SUCCESS) {
+            return CompletableFuture.completedFuture(reply);
+        }
+        boolean isFlushed = !isTruncating() && division.getRaftLog().getFlushIndex() >= reply.getMatchIndex();
+        if (hasEnded(division)) { // Asked second: its end also ends the truncations.
+            return CompletableFuture.failedFuture(new IOException("entry " + reply.getMatchIndex()
+                    + " may not be on disk; the log of this node has failed or closed"));
+        }
+        if (isFlushed) {
             return CompletableFuture.completedFuture(reply);
         }
         if (pausesLeft == 0) {
@@ -74,7 +82,13 @@ final class DurableAppends {
                     + " is not on disk after " + maxPauses * PAUSE_MILLIS + " ms; the disk of this node is slow"));
         }
         return CompletableFuture.completedFuture(reply)
-                .thenComposeAsync(same -> onceOnDisk(same, log, pausesLeft - 1), AFTER_PAUSE);
+                .thenComposeAsync(same -> onceOnDisk(same, division, pausesLeft - 1), AFTER_PAUSE);
+    }
+
+    /** A log that has failed passes over a truncation and the entries in its place, and calls them done. Its flush index then counts the old ones. */
+    private static boolean hasEnded(RaftServer.Division division) {
+        return !division.getRaftLog().isOpened()
+                || (division.getStateMachine() instanceof LogFailure log && log.hasLogFailed());
     }
 
     /** Ratis never answers a request whose log was closed, or whose entries a snapshot has overtaken. */

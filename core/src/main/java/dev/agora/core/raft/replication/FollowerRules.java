@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class FollowerRules {
 
     private static final Method SET_MEMBERS = ofState("setRaftConf", RaftConfiguration.class);
-    private static final long TRUNCATION_SECONDS = 10;
+    private static final long PATIENCE_SECONDS = 10;
 
     private FollowerRules() {}
 
@@ -96,6 +96,9 @@ final class FollowerRules {
         TermIndex end = TermIndex.valueOf(request.getSnapshotChunk().getTermIndex());
         InstallSnapshotRequestProto.Builder chunk = request.toBuilder();
         synchronized (log) {
+            if (log.contains(end) && log.getLastCommittedIndex() < end.getIndex()) {
+                commit(division, request, end);
+            }
             if (request.getLeaderTerm() < division.getInfo().getCurrentTerm()
                     || log.getLastCommittedIndex() >= end.getIndex()
                     || log.contains(end)) {
@@ -108,6 +111,24 @@ final class FollowerRules {
             }
             return division.getRaftServer().installSnapshot(chunk.build());
         }
+    }
+
+    /**
+     * A log that has the snapshot's last entry needs no snapshot. Ratis would install it, and then take the entries behind it for unwritten for ever. So it gets a
+     * heartbeat that commits this entry, and answers that it has the snapshot.
+     */
+    private static void commit(RaftServer.Division division, InstallSnapshotRequestProto request, TermIndex end)
+            throws IOException {
+        var heartbeat = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(request.getServerRequest())
+                .setLeaderTerm(request.getLeaderTerm())
+                .setPreviousLog(end.toProto())
+                .setLeaderCommit(end.getIndex())
+                .setInitializing(true); // Else a new member would begin to stand for election.
+        division.getRaftServer()
+                .appendEntriesAsync(heartbeat.build())
+                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     /**
@@ -128,7 +149,7 @@ final class FollowerRules {
         if (log.getTermIndex(from) != null) {
             log.truncate(from)
                     .copy()
-                    .orTimeout(TRUNCATION_SECONDS, TimeUnit.SECONDS)
+                    .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
                     .join();
         }
     }

@@ -141,13 +141,13 @@ public final class PromptAppenders implements RpcType {
         }
 
         /**
-         * Only heartbeats go out while the snapshot is checked, because each transfer that is begun and broken off leaves two of Ratis' streams open. For a silent
-         * follower nothing is checked yet.
+         * Only heartbeats go out while the snapshot is checked, because each transfer that is begun and broken off leaves two of Ratis' streams open. The same holds for
+         * a silent follower, for which nothing is checked yet.
          */
         @Override
         public @Nullable SnapshotInfo shouldInstallSnapshot() {
             SnapshotInfo needed = super.shouldInstallSnapshot();
-            awaitsCheck = needed != null && !isSilent() && !offers.check().awaitSound(needed);
+            awaitsCheck = needed != null && (isSilent() || !offers.check().awaitSound(needed));
             return awaitsCheck ? null : needed;
         }
 

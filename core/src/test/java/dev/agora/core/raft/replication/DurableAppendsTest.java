@@ -8,6 +8,7 @@ import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.raft.TestRaftConfig;
 import dev.agora.core.raft.log.LogCache;
+import dev.agora.core.raft.log.LogFailure;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
@@ -41,6 +42,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,7 +64,9 @@ class DurableAppendsTest {
     private RaftServer durable;
 
     /** Ratis asks the state machine before it flushes or truncates, and waits for the answer. */
-    private static final class Disk extends BaseStateMachine {
+    private static final class Disk extends BaseStateMachine implements LogFailure {
+        private volatile boolean hasLogFailed;
+        private volatile long flushing;
         private volatile CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
 
         private final CompletableFuture<Void> applies = new CompletableFuture<>();
@@ -83,7 +87,18 @@ class DurableAppendsTest {
 
         @Override
         public CompletableFuture<Void> flush(long index) {
+            flushing = index;
             return done;
+        }
+
+        @Override
+        public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+            hasLogFailed = true;
+        }
+
+        @Override
+        public boolean hasLogFailed() {
+            return hasLogFailed;
         }
 
         @Override
@@ -155,6 +170,20 @@ class DurableAppendsTest {
         disk.resume();
         assertConfirms(first, 1);
         assertConfirms(durable.appendEntriesAsync(entry(2, 1)), 1);
+    }
+
+    @Test
+    void confirmsNoEntryThatWaitedBehindAFlushWhichFailed() throws IOException {
+        assertConfirms(durable.appendEntriesAsync(entry(1, 1)), 1);
+        assertConfirms(durable.appendEntriesAsync(entry(1, 2)), 2);
+        disk.stall();
+        var _ = durable.appendEntriesAsync(entry(1, 3));
+        await().atMost(LONG).until(() -> disk.flushing == 3);
+        CompletableFuture<AppendEntriesReplyProto> replacing = durable.appendEntriesAsync(entry(2, 1));
+
+        disk.done.completeExceptionally(new IOException("Input/output error"));
+
+        assertThat(replacing).failsWithin(LONG).withThrowableThat().withMessageContaining("entry 1 may not be on disk");
     }
 
     @Test

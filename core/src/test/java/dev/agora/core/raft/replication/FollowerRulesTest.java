@@ -98,6 +98,21 @@ class FollowerRulesTest extends OnFollower {
     }
 
     @Test
+    void needsNoSnapshotWhoseLastEntryItsLogHas() throws IOException {
+        append(3, entry(3, 2), entry(3, 3), entry(3, 4));
+        var last = chunk(3, members(3, 2, "leader", "follower"));
+        last.getSnapshotChunkBuilder().setDone(true);
+
+        InstallSnapshotResult result =
+                FollowerRules.install(division, last.build()).getResult();
+
+        assertThat(division.getRaftLog().getFlushIndex()).isEqualTo(4);
+        assertThat(result).isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
+        append(3, entry(3, 4));
+        append(3, entry(3, 5));
+    }
+
+    @Test
     void opensAgainDuringACopyWhoseVotersContradictItsLog() throws IOException {
         append(2, members(2, 2, "leader", "follower", "anna"));
         FollowerRules.install(

@@ -122,7 +122,7 @@ abstract class OnFollower {
 
     static LogEntryProto.Builder entry(long term, long index) {
         LogEntryProto.Builder entry = LogEntryProto.newBuilder().setTerm(term).setIndex(index);
-        entry.getStateMachineLogEntryBuilder().setClientId(GROUP.toByteString());
+        entry.getStateMachineLogEntryBuilder().setClientId(GROUP.toByteString()).setCallId(index);
         return entry;
     }
 
