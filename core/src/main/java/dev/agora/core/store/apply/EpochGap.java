@@ -15,7 +15,7 @@ import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.Table;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +45,7 @@ public final class EpochGap {
         writes.put(Table.META, Keys.SKIPPED_IDS, Keys.number(firstId + gap)); // For accounts that are made later.
         reads.coordinator().ifPresent(row -> outdate(writes, row, Math.max(row.revision() + gap, now.toEpochMilli())));
         writes.put(Table.META, Keys.EPOCH, Keys.number(epoch));
+        raiseFloor(writes, epoch, now);
         return Stream.concat(
                 Stream.of(writes),
                 reads.ofEachAccount(StoredAccount::id).stream().map(id -> skip(state, id, gap)));
@@ -70,9 +71,22 @@ public final class EpochGap {
 
     /** When the last epoch with an operation had its first one. All its copies agree on that. */
     private static Instant epochStart(WriteSet writes, Instant lastChange) {
-        List<Long> floors = writes.list(Table.FLOORS, new byte[0], (_, floor) -> Keys.number(floor));
-        long millis = floors.isEmpty() ? Long.MAX_VALUE : floors.getLast() / Position.OPERATIONS_PER_ENTRY;
-        return Instant.ofEpochMilli(Math.min(millis, lastChange.toEpochMilli()));
+        return Instant.ofEpochMilli(Math.min(floorMillis(writes).orElse(Long.MAX_VALUE), lastChange.toEpochMilli()));
+    }
+
+    /** An epoch's floor is the time of its first operation. A clock that has not passed the last floor would leave no gap, so the new one is set here. */
+    private static void raiseFloor(WriteSet writes, long epoch, Instant now) {
+        floorMillis(writes).filter(last -> last >= now.toEpochMilli()).ifPresent(last -> {
+            long millis = Math.max(last, writes.reads().time().toEpochMilli()) + LEAST;
+            writes.put(Table.FLOORS, Keys.floor(epoch), Keys.number(millis * Position.OPERATIONS_PER_ENTRY));
+        });
+    }
+
+    /** The last floor, as a time. */
+    private static Optional<Long> floorMillis(WriteSet writes) {
+        return writes.list(Table.FLOORS, new byte[0], (_, floor) -> Keys.number(floor)).stream()
+                .max(Long::compare)
+                .map(floor -> floor / Position.OPERATIONS_PER_ENTRY);
     }
 
     /** A node that still holds the coordinator of a lost switch, or of another epoch, takes only a higher revision. */
