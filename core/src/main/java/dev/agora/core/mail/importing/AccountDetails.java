@@ -1,5 +1,7 @@
 package dev.agora.core.mail.importing;
 
+import dev.agora.core.mail.objects.AccountAccess;
+import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.SharedAccount;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.LinearText;
@@ -119,21 +121,20 @@ final class AccountDetails {
             Map<String, Object> access = new LinkedHashMap<>();
             access.put("the password", account.withEnabled(true).passwordHash());
             access.put("the ban on logins", account.isDisabled());
-            access.put("the app passwords", values(reads, account, ObjectKind.APP_PASSWORD, ByteBuffer::wrap));
-            access.put("the role", values(reads, account, ObjectKind.ADMIN_ROLE, ByteBuffer::wrap));
-            access.put("the shares", values(reads, account, ObjectKind.SHARED_ACCOUNT, value -> {
-                SharedAccount shared = SharedAccount.decode(value);
-                return List.of(reads.account(shared.owner()).map(StoredAccount::address), shared.isReadOnly());
-            }));
+            access.put("the app passwords", values(reads, account, ObjectKind.APP_PASSWORD));
+            access.put("the role", values(reads, account, ObjectKind.ADMIN_ROLE));
+            access.put(
+                    "the shares",
+                    MailObjects.sharedWith(reads, account.id()).stream()
+                            .collect(Collectors.toMap(AccountAccess::name, AccountAccess::isReadOnly)));
             access.put("the quota", account.storage().quota());
             return access;
         });
     }
 
-    private static Set<Object> values(
-            MailReads reads, StoredAccount account, ObjectKind kind, Function<byte[], Object> meaning) {
+    private static Set<ByteBuffer> values(MailReads reads, StoredAccount account, ObjectKind kind) {
         return reads.objects(account.id(), kind).stream()
-                .map(object -> meaning.apply(object.value()))
+                .map(object -> ByteBuffer.wrap(object.value()))
                 .collect(Collectors.toSet());
     }
 

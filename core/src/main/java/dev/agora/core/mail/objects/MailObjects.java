@@ -36,7 +36,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -86,13 +88,15 @@ public final class MailObjects {
         });
     }
 
-    /** The accounts that others share with a user. */
+    /** The accounts that others share with a user, each once. Commands at the same time or a restore may have left two rows; the lesser right holds. */
     public static List<AccountAccess> sharedWith(MailReads reads, AccountId user) {
-        return reads.objects(user, ObjectKind.SHARED_ACCOUNT).stream()
+        Map<AccountId, AccountAccess> shares = new LinkedHashMap<>();
+        reads.objects(user, ObjectKind.SHARED_ACCOUNT).stream()
                 .map(stored -> SharedAccount.decode(stored.value()))
                 .flatMap(shared -> reads.account(shared.owner()).stream()
                         .map(owner -> new AccountAccess(owner.id(), owner.address(), false, shared.isReadOnly())))
-                .toList();
+                .forEach(share -> shares.merge(share.account(), share, (one, other) -> one.isReadOnly() ? one : other));
+        return List.copyOf(shares.values());
     }
 
     /** A message's bytes; those of a large one are not loaded. Waits a while when they are fetched from another node. */

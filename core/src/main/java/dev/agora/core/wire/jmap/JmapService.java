@@ -178,7 +178,11 @@ public final class JmapService implements HttpService {
             case "jmap/upload" -> {
                 User user = user(exchange, "POST");
                 return new UploadRequest(
-                        exchange, () -> uploadTarget(exchange, user, path), mail, settings.mostOctets(), uploads);
+                        exchange,
+                        () -> uploadTarget(exchange, user, path),
+                        mail,
+                        settings.mostOctets(),
+                        uploads.of(user.account()));
             }
             case "jmap/download" -> download(exchange, user(exchange, "GET"), path);
             case "jmap/eventsource" -> EventStream.begin(exchange, linked(exchange, Use.LINK), login, events);
@@ -285,8 +289,9 @@ public final class JmapService implements HttpService {
             requireNewest();
             known = access(user, path); // It may have been shared by way of another node.
         } else if (!known.get().account().equals(user.account())) {
-            if (mail.catchUp(settings.readTimeout()) == Freshness.BEHIND
-                    && mail.catchUp(BUSY_WAIT) != Freshness.NEWEST) {
+            Freshness rows = mail.catchUp(settings.readTimeout());
+            boolean mustConfirm = rows == Freshness.BEHIND || isChanged || !settings.servesOldReads();
+            if (rows != Freshness.NEWEST && mustConfirm && mail.catchUp(BUSY_WAIT) != Freshness.NEWEST) {
                 throw mayBeOld();
             }
             known = access(user, path); // The share may have ended.

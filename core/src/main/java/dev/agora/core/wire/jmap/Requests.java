@@ -34,7 +34,7 @@ record Requests(
         Optional<CommandPlaces.Place> place = underWay.tryTake(errand.user().account());
         if (place.isEmpty()) {
             return Optional.of(Answer.of(RequestError.limit(
-                    "maxConcurrentRequests", "an account has at most " + JmapLimits.MOST_REQUESTS + " at once")));
+                    "maxConcurrentRequests", "a user has at most " + JmapLimits.MOST_REQUESTS + " at once")));
         }
         try (var _ = place.get()) {
             JmapConfig settings = session.settings();

@@ -7,7 +7,6 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.Reason;
-import dev.agora.core.runtime.Places;
 import dev.agora.core.wire.http.HttpBody;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.jmap.call.Json;
@@ -33,17 +32,18 @@ final class UploadRequest implements HttpBody {
         AccountId account() throws RequestError;
     }
 
-    UploadRequest(HttpExchange exchange, Target target, MailObjects mail, long mostOctets, Places uploads)
+    /** The {@code places} are the user's: a guest must not use up the owner's. */
+    UploadRequest(HttpExchange exchange, Target target, MailObjects mail, long mostOctets, Semaphore places)
             throws RequestError {
         this.target = target;
         this.account = target.account();
         if (exchange.request().contentLength().orElse(0) > mostOctets) {
             throw tooLarge(mostOctets);
         }
-        this.places = uploads.of(account);
+        this.places = places;
         if (!places.tryAcquire()) {
             throw RequestError.limit(
-                    "maxConcurrentUpload", "an account has at most " + JmapLimits.MOST_UPLOADS + " at once");
+                    "maxConcurrentUpload", "a user has at most " + JmapLimits.MOST_UPLOADS + " at once");
         }
         this.exchange = exchange;
         this.mail = mail;

@@ -51,6 +51,14 @@ class LostAccessTest {
     }
 
     @Test
+    void namesNoShareOfAnOwnerWhoIsGone() throws IOException {
+        byte[] stale = new SharedAccount(new AccountId(99), false).encode();
+
+        assertThat(leftOutAfter(backup -> add(backup, 2, ObjectKind.SHARED_ACCOUNT, 0, stale)))
+                .isEmpty();
+    }
+
+    @Test
     void namesEachAccountWithWhatDiffers() throws IOException {
         List<String> leftOut = leftOutAfter(backup -> {
             backup.write(new Command.SetPassword(ANN, "another hash"));

@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.mail.objects.SharedAccount;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -10,9 +11,11 @@ import dev.agora.core.security.ReplicatedAccounts.Sharing;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -223,5 +226,60 @@ final class SharedAccountTest extends OnJmapNode {
         node.node.log.unapplied = 1;
 
         assertThat(node.send(download, BodyHandlers.discarding()).statusCode()).isEqualTo(503);
+    }
+
+    @Test
+    void takesNoUploadOnAReplicaThatCannotConfirmTheShare() throws IOException {
+        share(Sharing.WRITE);
+        node.node.log.confirmsNoReads = true;
+
+        assertThat(upload("a2")).isEqualTo(503);
+    }
+
+    @Test
+    void aGuestsUploadsCountForTheGuest() throws IOException {
+        share(Sharing.WRITE);
+        List<Socket> slow = new ArrayList<>();
+        try {
+            while (slow.size() < JmapLimits.MOST_UPLOADS) {
+                slow.add(new Socket("127.0.0.1", node.port()));
+                beginUpload(slow.getLast());
+            }
+
+            assertThat(upload("a1")).isEqualTo(400);
+        } finally {
+            for (Socket socket : slow) {
+                socket.close();
+            }
+        }
+    }
+
+    /** Returns when the server waits for the body. */
+    private void beginUpload(Socket socket) throws IOException {
+        String login =
+                node.request("/").build().headers().firstValue("Authorization").orElseThrow();
+        String head = "POST /jmap/upload/a2/ HTTP/1.1\r\nHost: localhost\r\nAuthorization: " + login
+                + "\r\nContent-Length: 9\r\nExpect: 100-continue\r\n\r\n";
+        socket.setSoTimeout(30_000);
+        socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+        assertThat(socket.getInputStream().readNBytes(12))
+                .asString(StandardCharsets.US_ASCII)
+                .isEqualTo("HTTP/1.1 100");
+    }
+
+    @Test
+    void isReadOnlyWhenOneOfTwoRowsSaysSo() throws IOException {
+        share(Sharing.WRITE);
+        byte[] second = new SharedAccount(new AccountId(2), true).encode();
+        node.node.write(new Command.SetObjects(
+                new AccountId(1), ObjectKind.SHARED_ACCOUNT, List.of(new ObjectChange(0, Optional.of(second)))));
+
+        assertThat(session().at("/accounts/a2/isReadOnly").asBoolean()).isTrue();
+        assertThat(upload("a2")).isEqualTo(403);
+    }
+
+    private int upload(String account) throws IOException {
+        var request = node.request("/jmap/upload/" + account + "/").POST(BodyPublishers.ofString("x"));
+        return node.send(request, BodyHandlers.discarding()).statusCode();
     }
 }
