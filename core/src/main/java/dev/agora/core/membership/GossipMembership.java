@@ -92,6 +92,7 @@ public final class GossipMembership implements Membership, AutoCloseable {
     /** Notes that this node serves clients. A lone node is in nobody's view, and must still keep its node id against a newcomer. */
     public void serves() {
         gossip.tell(new GossipEvent.Serve());
+        describe(now -> now.withStarting(false));
     }
 
     /** Pings these addresses once, as it pings its seeds. */

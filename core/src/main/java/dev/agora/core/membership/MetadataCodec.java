@@ -63,7 +63,8 @@ final class MetadataCodec {
                 .setCoordinator(record(metadata.coordinator()))
                 .setShortOfSpace(metadata.isShortOfSpace())
                 .setBehind(metadata.isBehind())
-                .setWithoutAccounts(metadata.isWithoutAccounts());
+                .setWithoutAccounts(metadata.isWithoutAccounts())
+                .setStarting(metadata.isStarting());
         metadata.keys().accepted().forEach(key -> description.addClusterKeys(key.value()));
         metadata.keys().removed().ifPresent(key -> description.setRemovedKey(key.value()));
         metadata.cluster().ifPresent(cluster -> description.setCluster(id(cluster.high(), cluster.low())));
@@ -106,6 +107,7 @@ final class MetadataCodec {
                     description.getShortOfSpace(),
                     description.getBehind(),
                     description.getWithoutAccounts(),
+                    description.getStarting(),
                     new KeyReport(
                             description.getClusterKeysList().stream()
                                     .map(KeyFingerprint::new)

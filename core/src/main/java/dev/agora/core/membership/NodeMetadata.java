@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param isShortOfSpace whether its disk has too little room for new mail
  * @param isBehind whether its replica has for some seconds lacked what others have applied, as while it copies the data
  * @param isWithoutAccounts whether its replica has never had an account
+ * @param isStarting whether this process has yet to open its ports for clients
  * @param keys which cluster keys it has
  */
 public record NodeMetadata(
@@ -43,6 +44,7 @@ public record NodeMetadata(
         boolean isShortOfSpace,
         boolean isBehind,
         boolean isWithoutAccounts,
+        boolean isStarting,
         KeyReport keys) {
     /** Copies the list. */
     public NodeMetadata {
@@ -72,6 +74,7 @@ public record NodeMetadata(
                 0,
                 CoordinatorState.STARTING,
                 CoordinatorReport.NONE,
+                false,
                 false,
                 false,
                 false,
@@ -115,25 +118,30 @@ public record NodeMetadata(
 
     /** The same with another state of the disk. */
     public NodeMetadata withShortOfSpace(boolean now) {
-        return with(now, isBehind, isWithoutAccounts, keys);
+        return with(now, isBehind, isWithoutAccounts, isStarting, keys);
     }
 
     /** The same with another state of the replica. */
     public NodeMetadata withBehind(boolean now) {
-        return with(isShortOfSpace, now, isWithoutAccounts, keys);
+        return with(isShortOfSpace, now, isWithoutAccounts, isStarting, keys);
     }
 
     /** The same with or without accounts. */
     public NodeMetadata withoutAccounts(boolean now) {
-        return with(isShortOfSpace, isBehind, now, keys);
+        return with(isShortOfSpace, isBehind, now, isStarting, keys);
+    }
+
+    /** The same before or after its ports for clients were opened. */
+    public NodeMetadata withStarting(boolean now) {
+        return with(isShortOfSpace, isBehind, isWithoutAccounts, now, keys);
     }
 
     /** The same with other cluster keys. */
     public NodeMetadata withKeys(KeyReport now) {
-        return with(isShortOfSpace, isBehind, isWithoutAccounts, now);
+        return with(isShortOfSpace, isBehind, isWithoutAccounts, isStarting, now);
     }
 
-    private NodeMetadata with(boolean isShort, boolean lags, boolean isEmpty, KeyReport keyReport) {
+    private NodeMetadata with(boolean isShort, boolean lags, boolean isEmpty, boolean starts, KeyReport keyReport) {
         return new NodeMetadata(
                 rpc,
                 bus,
@@ -150,6 +158,7 @@ public record NodeMetadata(
                 isShort,
                 lags,
                 isEmpty,
+                starts,
                 keyReport);
     }
 
@@ -177,6 +186,7 @@ public record NodeMetadata(
                 isShortOfSpace,
                 isBehind,
                 isWithoutAccounts,
+                isStarting,
                 keys);
     }
 }

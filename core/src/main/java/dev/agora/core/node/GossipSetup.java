@@ -29,13 +29,14 @@ final class GossipSetup {
     /** What the node says of itself before it has opened its replica. */
     static NodeMetadata metadata(ClusterConfig cluster, Identity identity, HostPort busAddress) {
         return new NodeMetadata(
-                new HostPort(cluster.advertiseAddr(), cluster.rpcPort().number()),
-                busAddress,
-                cluster.replica(),
-                identity.held(),
-                identity.data(),
-                cluster.seeds(),
-                Release.VERSION,
-                LogFormats.CURRENT.highest());
+                        new HostPort(cluster.advertiseAddr(), cluster.rpcPort().number()),
+                        busAddress,
+                        cluster.replica(),
+                        identity.held(),
+                        identity.data(),
+                        cluster.seeds(),
+                        Release.VERSION,
+                        LogFormats.CURRENT.highest())
+                .withStarting(true);
     }
 }

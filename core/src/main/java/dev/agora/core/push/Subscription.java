@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -57,7 +58,8 @@ public record Subscription(
                 .put("code", code)
                 .put("isVerified", isVerified)
                 .put("expires", expires.toString())
-                .put("credential", credential);
+                .put("credential", credential)
+                .put("all", types.size() == ChangeType.values().length);
         keys.ifPresent(given -> json.put("p256dh", given.p256dh).put("auth", given.auth));
         types.stream().sorted().forEach(type -> json.withArray("types").add(type.name()));
         try {
@@ -71,8 +73,6 @@ public record Subscription(
     public static Subscription decode(byte[] bytes) {
         try {
             JsonNode json = JSON.readTree(bytes);
-            Set<ChangeType> types = EnumSet.noneOf(ChangeType.class);
-            json.path("types").forEach(type -> types.add(ChangeType.valueOf(type.asText())));
             return new Subscription(
                     json.path("device").asText(),
                     json.path("url").asText(),
@@ -84,10 +84,19 @@ public record Subscription(
                     json.path("code").asText(),
                     json.path("isVerified").asBoolean(),
                     Instant.parse(json.path("expires").asText()),
-                    types,
+                    types(json),
                     json.path("credential").asText());
         } catch (IOException damaged) {
             throw new UncheckedIOException("a stored push subscription is damaged", damaged);
         }
+    }
+
+    /** The version that wrote them may know more types than this one, or fewer. */
+    private static Set<ChangeType> types(JsonNode json) {
+        List<String> named =
+                json.path("types").valueStream().map(JsonNode::asText).toList();
+        Set<ChangeType> types = EnumSet.allOf(ChangeType.class);
+        types.removeIf(type -> !json.path("all").asBoolean() && !named.contains(type.name()));
+        return types;
     }
 }

@@ -29,7 +29,8 @@ public enum AdminRole {
         return new byte[] {(byte) ordinal()};
     }
 
+    /** A role of a later version gives no rights here. */
     static AdminRole decode(byte[] value) {
-        return values()[value[0]];
+        return value[0] < values().length ? values()[value[0]] : NONE;
     }
 }

@@ -42,6 +42,9 @@ class MetadataCodecTest {
         assertThat(MetadataCodec.decode(MetadataCodec.encode(joined))).contains(joined);
         assertThat(MetadataCodec.decode(MetadataCodec.encode(joined.withShortOfSpace(true))))
                 .contains(joined.withShortOfSpace(true));
+        assertThat(MetadataCodec.decode(
+                        MetadataCodec.encode(METADATA.withStarting(true).withCluster(new ClusterId(1, 2)))))
+                .hasValueSatisfying(read -> assertThat(read.isStarting()).isTrue());
     }
 
     @Test

@@ -104,7 +104,7 @@ class RollingUpgradeIT {
             nodes.start(number, number == 3 ? OLD : NEW);
         }
         nodes.stop(3);
-        nodes.announce(3, 3);
+        nodes.announce(3, 3, false);
         awaitFormat(3);
         deliver(1);
 
@@ -126,6 +126,33 @@ class RollingUpgradeIT {
         assertThatThrownBy(() -> nodes.start(3, OLD)).hasMessageContaining("log format 3");
         nodes.start(3, NEW);
         awaitAllMail();
+    }
+
+    @Test
+    void leavesTheWayBackOpenWhenTheNewVersionFailsToStartOnTheLastNode() throws Exception {
+        LogFormats next = new LogFormats(4, Map.of(Command.SetEnabled.class, 4));
+        restart(NEW, 1, 2, 3);
+        awaitFormat(3);
+        restart(next, 1, 2);
+        nodes.stop(3);
+
+        nodes.announce(3, 4, true);
+        deliver(1);
+
+        assertThat(nodes.node(1).writer().write(NEW_COMMAND))
+                .isEqualTo(new CommitOutcome.Rejected<>("the cluster runs format 3 until node 3 is updated"));
+        nodes.start(3, NEW);
+        deliver(3);
+        awaitAllMail();
+        restart(next, 3);
+        awaitFormat(4);
+    }
+
+    private void restart(LogFormats version, int... numbers) throws Exception {
+        for (int number : numbers) {
+            nodes.stop(number);
+            nodes.start(number, version);
+        }
     }
 
     private void assertOldFrontEndStaysOut() throws Exception {

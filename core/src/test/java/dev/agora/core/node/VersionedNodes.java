@@ -160,8 +160,8 @@ final class VersionedNodes implements AutoCloseable {
         node.closing().close();
     }
 
-    /** Has a stopped node have said that it applies a format: it went back to an older version while it was away. */
-    void announce(int number, int format) {
+    /** Has a stopped node have said that it applies a format: it went back to an older version while it was away. With {@code isStarting}, its start failed. */
+    void announce(int number, int format, boolean isStarting) {
         members.computeIfPresent(
                 new NodeId(number),
                 (id, member) -> new Member(
@@ -169,11 +169,12 @@ final class VersionedNodes implements AutoCloseable {
                         member.boot(),
                         member.state(),
                         metadata(
-                                addresses.get(number - 1),
-                                ReplicaKind.VOTER,
-                                member.metadata().cluster(),
-                                member.metadata().data(),
-                                format)));
+                                        addresses.get(number - 1),
+                                        ReplicaKind.VOTER,
+                                        member.metadata().cluster(),
+                                        member.metadata().data(),
+                                        format)
+                                .withStarting(isStarting)));
     }
 
     /** What a node says to its operator. */

@@ -71,7 +71,10 @@ final class RestoreCommand extends NodeCommand implements Runnable {
                     .ifPresent(damage -> environment()
                             .err()
                             .println("warning: " + damage + "; if the right key is refused, remove the line '# key'"));
-            arguments.put("cluster", label.get("cluster")).put("key", label.get("key"));
+            arguments
+                    .put("cluster", label.get("cluster"))
+                    .put("key", label.get("key"))
+                    .put("format", label.get("format"));
             try (PartChannel parts = node.transfer("x:Backup/restore", arguments)) {
                 send(backup, parts).print(path, this);
             }

@@ -36,6 +36,7 @@ final class StatusText {
                                 + status.path("appliedIndex").asText())
                 + line("voters", list(status.path("voters")))
                 + (status.path("listeners").isEmpty() ? "" : line("without vote", list(status.path("listeners"))))
+                + versions(status.path("members"))
                 + line("coordinator", coordinator(coordinator, colours))
                 + (coordinator.hasNonNull("remark")
                         ? line("remark", coordinator.path("remark").asText())
@@ -52,6 +53,17 @@ final class StatusText {
                                 .collect(Collectors.joining(", ")));
         return text + warnings(status.path("warnings"), colours) + "\n" + members(status.path("members"), colours)
                 + peers(status.path("peers"));
+    }
+
+    /** How far an upgrade is; nothing while all members have one version. */
+    private static String versions(JsonNode members) {
+        Map<String, String> nodes = new LinkedHashMap<>();
+        members.forEach(member -> nodes.merge(
+                member.path("version").asText(), member.path("id").asText(), (before, one) -> before + ", " + one));
+        String words = nodes.entrySet().stream()
+                .map(version -> version.getKey() + " on node " + version.getValue())
+                .collect(Collectors.joining("; "));
+        return nodes.size() > 1 ? line("versions", words) : "";
     }
 
     /** What an operator should mend. */

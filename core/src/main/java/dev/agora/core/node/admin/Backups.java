@@ -24,6 +24,7 @@ import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.row.LargeBlob;
@@ -123,7 +124,8 @@ final class Backups {
             ObjectNode label = JSON.objectNode()
                     .put("cluster", cluster.toString())
                     .put("entry", entry)
-                    .put("tip", history.tip());
+                    .put("tip", history.tip())
+                    .put("format", parts.store.logFormat());
             label.put(
                     "accounts",
                     parts.store
@@ -264,6 +266,7 @@ final class Backups {
         ClusterId cluster = own();
         ClusterId theirs = cluster(arguments);
         requireSameKey(arguments, theirs, cluster);
+        requireKnownFormat(arguments.path("format").asInt());
         begin();
         try {
             boolean isWhole = parts.imports.mayRestore(theirs);
@@ -283,6 +286,14 @@ final class Backups {
             throw new IOException(gone.getMessage(), gone);
         } finally {
             end();
+        }
+    }
+
+    private static void requireKnownFormat(int format) throws AdminException {
+        if (format > LogFormats.CURRENT.highest()) {
+            throw new AdminException("the backup has log format " + format + ", and this version of Agora reads up to "
+                    + LogFormats.CURRENT.highest()
+                    + ": install the version that made it, or restore a backup from before the upgrade");
         }
     }
 

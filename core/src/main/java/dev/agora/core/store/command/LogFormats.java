@@ -105,13 +105,15 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** The format that the log must have before a command may be in it. */
     public int of(Command command) {
         int own = since.getOrDefault(command.getClass(), FIRST);
-        if (command instanceof Command.SetObjects set && set.kind() == ObjectKind.APP_PASSWORD) {
-            return Math.max(own, EXACT_CHANGES);
-        }
-        if (command instanceof Command.IfAccountInState conditional) {
-            return Math.max(own, of(conditional.command()));
-        }
-        return command instanceof Command.AsHolder fenced ? Math.max(own, of(fenced.command())) : own;
+        return Math.max(
+                own,
+                switch (command) {
+                    case Command.SetObjects set when set.kind() == ObjectKind.APP_PASSWORD -> EXACT_CHANGES;
+                    case Command.IfInState conditional -> of(conditional.command());
+                    case Command.IfAccountInState conditional -> of(conditional.command());
+                    case Command.AsHolder fenced -> of(fenced.command());
+                    default -> FIRST;
+                });
     }
 
     /** The format that a replica must know to apply an entry. */

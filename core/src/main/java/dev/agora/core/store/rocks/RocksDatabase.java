@@ -10,6 +10,7 @@ import dev.agora.core.store.apply.WriteSet;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -82,6 +84,7 @@ final class RocksDatabase {
     private RocksDatabase(Path path, SpaceWait space) throws RocksDBException {
         this.path = path;
         this.space = space;
+        this.tables = new TableOptions(familiesIn(path));
         this.options = WalTracking.options()
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
@@ -95,7 +98,6 @@ final class RocksDatabase {
                 .setWalBytesPerSync(WRITEBACK_BYTES)
                 .setMaxOpenFiles(OpenFiles.mostForStore())
                 .setMaxTotalWalSize(TableOptions.UNFLUSHED_BYTES);
-        this.tables = new TableOptions();
         try {
             this.db = RocksDB.open(options, path.toString(), tables.families(), opened);
         } catch (RocksDBException failed) {
@@ -110,6 +112,14 @@ final class RocksDatabase {
         this.repair = new MessageRepair(db, handle(Table.BLOBS), writing);
         this.upkeep = new Upkeep(db, handle(Table.BLOBS), repair);
         this.manifest = new Manifest(db, handle(Table.META), this::flush);
+    }
+
+    private static List<byte[]> familiesIn(Path path) throws RocksDBException {
+        try (Options plain = new Options()) {
+            return Files.exists(path.resolve("CURRENT"))
+                    ? RocksDB.listColumnFamilies(plain, path.toString())
+                    : List.of();
+        }
     }
 
     /** Opens or creates a database. @throws StoreException when it is damaged or cannot be used */

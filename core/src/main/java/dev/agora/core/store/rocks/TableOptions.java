@@ -3,6 +3,7 @@ package dev.agora.core.store.rocks;
 import dev.agora.core.store.row.Table;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.rocksdb.BlockBasedTableConfig;
@@ -51,18 +52,27 @@ final class TableOptions implements AutoCloseable {
     /** Flushes of messages that may wait for a long compaction of their table. RocksDB would hold all writes up at 20. */
     private static final int MOST_WAITING_FILES = 1000;
 
+    /** Of RocksDB's files. Its own choice rises with its releases, and the version of Agora before could not read them. */
+    private static final int FILE_FORMAT = 7;
+
     private final LRUCache cache = new LRUCache(CACHE_BYTES);
     private final BloomFilter filter = new BloomFilter(FILTER_BITS);
     private final List<ColumnFamilyDescriptor> families = new ArrayList<>();
 
-    TableOptions() {
+    /** {@code present} names the column families that the database has. RocksDB opens it only with all, so also with those that a later version has added (ADR 135). */
+    TableOptions(List<byte[]> present) {
         families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, plain(false)));
         for (Table table : Table.values()) {
             families.add(new ColumnFamilyDescriptor(table.columnFamily().getBytes(StandardCharsets.UTF_8), of(table)));
         }
+        for (byte[] name : present) {
+            if (families.stream().noneMatch(known -> Arrays.equals(known.getName(), name))) {
+                families.add(new ColumnFamilyDescriptor(name, plain(false)));
+            }
+        }
     }
 
-    /** RocksDB's default column family, which stays empty, and then those of the tables in their order. */
+    /** RocksDB's default column family, which stays empty, then those of the tables in their order, then unknown ones. */
     List<ColumnFamilyDescriptor> families() {
         return families;
     }
@@ -70,6 +80,7 @@ final class TableOptions implements AutoCloseable {
     /** A file's index and filter go through the cache if they are partitioned. Whole ones are quicker, but stay in memory beside it (ADR 124). */
     private ColumnFamilyOptions plain(boolean hasWholeFilters) {
         BlockBasedTableConfig format = new BlockBasedTableConfig()
+                .setFormatVersion(FILE_FORMAT)
                 .setBlockCache(cache)
                 .setFilterPolicy(filter)
                 .setIndexType(IndexType.kTwoLevelIndexSearch)

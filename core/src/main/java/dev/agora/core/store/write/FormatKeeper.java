@@ -3,6 +3,7 @@ package dev.agora.core.store.write;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipView;
+import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.LogStatus;
@@ -67,7 +68,9 @@ public final class FormatKeeper implements AutoCloseable {
         }
         int present = present();
         reached = present;
-        return needed <= present ? Optional.empty() : Optional.of(plan(needed).refusal(present));
+        return needed <= present
+                ? Optional.empty()
+                : Optional.of(plan(needed, present).refusal(present));
     }
 
     private void look() {
@@ -86,14 +89,14 @@ public final class FormatKeeper implements AutoCloseable {
     private void propose() {
         int present = present();
         reached = present;
-        int next = plan(formats.highest()).reachable();
+        int next = plan(formats.highest(), present).reachable();
         if (next > present
                 && writer.write(new Command.FormatVersion(next)) instanceof CommitOutcome.Committed<Applied>) {
             log.info("the log is switched from format {} to {}: all members apply it", present, next);
         }
     }
 
-    private FormatPlan plan(int wanted) {
+    private FormatPlan plan(int wanted, int present) {
         LogStatus status = replicated.status();
         MembershipView view = membership.view();
         // A front end that is away may never return. If it does, it finds the new format and serves nobody.
@@ -102,9 +105,13 @@ public final class FormatKeeper implements AutoCloseable {
         List<NodeId> group =
                 Stream.concat(status.replicas().stream(), frontEnds).distinct().toList();
         Map<NodeId, Integer> announced = view.members().stream()
-                .collect(
-                        Collectors.toMap(Member::id, member -> member.metadata().formatVersion(), Math::min));
+                .collect(Collectors.toMap(Member::id, member -> proven(member.metadata(), present), Math::min));
         return FormatPlan.of(group, announced, wanted);
+    }
+
+    /** A version that fails to start on a node must be taken back there. A new cluster has none to go back to, and does not wait (ADR 135). */
+    private static int proven(NodeMetadata member, int present) {
+        return member.isStarting() && present > LogFormats.FIRST ? present : member.formatVersion();
     }
 
     private int present() {

@@ -60,6 +60,15 @@ class StatusTextTest {
     }
 
     @Test
+    void showsVersionsWhileTheyDiffer() throws JsonProcessingException {
+        String same = STATUS.replace("\"rpc\"", "\"version\":\"0.1.0\",\"rpc\"");
+
+        assertThat(text(same)).doesNotContain("0.1.0");
+        assertThat(text(same.replaceFirst("0[.]1[.]0", "0.2.0")))
+                .contains("\nversions     0.2.0 on node 1; 0.1.0 on node 2, 3, 4\n");
+    }
+
+    @Test
     void fitsATerminalButForReasons() throws JsonProcessingException {
         assertThat(text(STATUS).lines())
                 .filteredOn(line -> !line.startsWith("coordinator of node"))

@@ -429,6 +429,22 @@ class BackupsIT {
     }
 
     @Test
+    void refusesTheBackupOfALaterVersionBeforeMailIsDeferredForIt() throws Exception {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode target = new BackupNode(home, "target", 2, KEY)) {
+            source.mail.write(new Command.CreateAccount(ANN, "hash"));
+            assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
+            Path sums = home.resolve("saved/SHA256SUMS");
+            Files.writeString(sums, Files.readString(sums).replaceFirst("# format \\d+", "# format 999"));
+
+            assertThat(run("restore", "saved", "--data.path=data/target")).isEqualTo(ExitCode.FAILURE);
+
+            assertThat(command.err()).contains("the backup has log format 999", "install the version that made it");
+            assertThat(target.mail.store.read(MailReads::isRestoring)).isFalse();
+        }
+    }
+
+    @Test
     void takesNoBackupIntoTheReserveOfItsDisk() throws Exception {
         try (BackupNode source = new BackupNode(home, "source", 1, KEY);
                 BackupNode target = new BackupNode(home, "target", 2, KEY)) {

@@ -3,6 +3,9 @@ package dev.agora.core.store.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.Position;
 import dev.agora.core.store.Golden;
 import dev.agora.core.store.row.RowCodec;
 import dev.agora.core.store.row.StoreFormatException;
@@ -47,6 +50,28 @@ class CommandCodecTest {
                 .containsExactlyInAnyOrderElementsOf(
                         Arrays.stream(kindsOf(Command.class).toArray(Class<?>[]::new))
                                 .toList());
+    }
+
+    /** A command that is not named counts as old, so it would reach replicas that do not know it. */
+    @Test
+    void namesTheFormatOfEachCommandThatWasAddedToTheFirst() {
+        assertThat(kindsOf(Command.class).distinct())
+                .filteredOn(kind -> !LogFormats.CURRENT.since().containsKey(kind))
+                .as("name a new command in LogFormats.CURRENT")
+                .hasSize(21);
+    }
+
+    @Test
+    void aConditionHidesNoFormatOfItsCommand() {
+        Command late = new Command.SkipIds(1);
+        LogFormats formats = new LogFormats(9, Map.of(Command.SkipIds.class, 9));
+
+        assertThat(List.of(
+                        new Command.IfInState(new AccountId(1), ChangeType.EMAIL, Position.NONE, late),
+                        new Command.IfAccountInState("ann@example.org", "", late),
+                        new Command.AsHolder("task", 1, late)))
+                .map(formats::of)
+                .containsOnly(9);
     }
 
     @Test

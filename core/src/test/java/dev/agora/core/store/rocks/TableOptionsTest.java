@@ -3,6 +3,7 @@ package dev.agora.core.store.rocks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
 import org.rocksdb.RocksDB;
@@ -57,6 +59,24 @@ class TableOptionsTest {
         }
     }
 
+    /** A later version makes its tables when it starts, long before the log's format lets it use them. */
+    @Test
+    void aDatabaseWithATableOfALaterVersionIsUsed() throws RocksDBException {
+        var _ = inOpened(Table.META, (db, meta) -> {
+            db.put(meta, Keys.EPOCH, Keys.number(5));
+            try (var later = db.createColumnFamily(new ColumnFamilyDescriptor(Keys.text("later")))) {
+                return later.getID();
+            }
+        });
+
+        RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
+        try {
+            assertThat(database.tryRead(state -> new MailReads(state).epoch())).contains(5L);
+        } finally {
+            database.close();
+        }
+    }
+
     private void fill(Table table, int rows, int bytesEach) throws RocksDBException {
         var _ = inOpened(table, (db, family) -> {
             try (WriteOptions unlogged = new WriteOptions().setDisableWAL(true)) {
@@ -75,7 +95,7 @@ class TableOptionsTest {
 
     private long inOpened(Table table, Use use) throws RocksDBException {
         List<ColumnFamilyHandle> handles = new ArrayList<>();
-        try (TableOptions tables = new TableOptions();
+        try (TableOptions tables = new TableOptions(List.of());
                 DBOptions options = new DBOptions().setCreateIfMissing(true).setCreateMissingColumnFamilies(true);
                 RocksDB db = RocksDB.open(options, folder.toString(), tables.families(), handles)) {
             return use.of(db, handles.get(1 + table.ordinal()));
