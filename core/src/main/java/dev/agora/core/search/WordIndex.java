@@ -110,7 +110,11 @@ final class WordIndex implements AutoCloseable {
     static WordIndex open(Path folder) throws IOException {
         // The node's lock on its data guards the folder. An interrupted search would close Lucene's own, and the
         // writer.
-        Directory directory = FSDirectory.open(folder, NoLockFactory.INSTANCE);
+        return open(FSDirectory.open(folder, NoLockFactory.INSTANCE), folder);
+    }
+
+    /** The same through a view of the folder, which the index closes. */
+    static WordIndex open(Directory directory, Path folder) throws IOException {
         try {
             IndexWriter writer = new IndexWriter(directory, config(folder));
             try {
@@ -344,8 +348,13 @@ final class WordIndex implements AutoCloseable {
             document.add(new StoredField(SEEN, progress.seen.value()));
             writer.updateDocument(EmailDocument.key(account), document);
         }
-        if (writer.hasUncommittedChanges()) {
-            writer.commit();
+        try {
+            if (writer.hasUncommittedChanges()) {
+                writer.commit();
+            }
+        } catch (IOException failed) {
+            writer.rollback(); // A second fsync would succeed without writing what the first has lost (ADR 89).
+            throw failed;
         }
         advanced.clear();
     }

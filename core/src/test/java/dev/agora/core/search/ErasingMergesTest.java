@@ -14,6 +14,7 @@ import org.apache.lucene.document.StringField;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.MergePolicy;
+import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.index.SerialMergeScheduler;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.store.ByteBuffersDirectory;
@@ -86,6 +87,26 @@ final class ErasingMergesTest {
             free.set(1 << 20);
             writer.maybeMerge();
             assertThat(writer.getDocStats().maxDoc).isEqualTo(3 * 49);
+        }
+    }
+
+    @Test
+    void usualMergesWaitForRoomToo() throws IOException {
+        AtomicLong free = new AtomicLong(100);
+        IndexWriterConfig config = new IndexWriterConfig()
+                .setMergePolicy(new ErasingMerges(free::get))
+                .setMaxFullFlushMergeWaitMillis(0)
+                .setMergeScheduler(new SerialMergeScheduler());
+        try (IndexWriter writer = new IndexWriter(new ByteBuffersDirectory(), config)) {
+            for (int times = 0; times < 10; times++) {
+                addThreeSegments(writer);
+            }
+            assertThat(SegmentInfos.readLatestCommit(writer.getDirectory())).hasSize(30);
+
+            free.set(1 << 20);
+            writer.maybeMerge();
+            writer.commit();
+            assertThat(SegmentInfos.readLatestCommit(writer.getDirectory())).hasSizeLessThan(15);
         }
     }
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -28,6 +29,7 @@ import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
+import org.apache.lucene.store.FilterDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +76,30 @@ final class WordIndexTest {
         try (WordIndex index = WordIndex.open(folder.resolve("index"))) {
             assertThat(index.position(ANNA)).isEqualTo(new Position(9));
             assertThat(find(index, Words.Field.BODY, "harbour")).containsExactly(1L, 2L);
+        }
+    }
+
+    @Test
+    void doesNotTrustASecondSyncAfterAFailedOne() throws IOException {
+        AtomicBoolean fails = new AtomicBoolean(true);
+        Directory disk = new FilterDirectory(FSDirectory.open(folder)) {
+            @Override
+            public void sync(Collection<String> names) throws IOException {
+                if (fails.getAndSet(false)) {
+                    throw new IOException("Input/output error");
+                }
+                super.sync(names);
+            }
+        };
+        try (WordIndex index = WordIndex.open(disk, folder)) {
+            put(index, 1, "harbour");
+            index.reached(ANNA, new Position(5));
+
+            assertThatThrownBy(index::save).hasMessage("Input/output error");
+        }
+
+        try (WordIndex index = WordIndex.open(folder)) {
+            assertThat(index.position(ANNA)).isEqualTo(Position.NONE);
         }
     }
 
