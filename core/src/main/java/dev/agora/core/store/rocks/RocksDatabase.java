@@ -10,7 +10,6 @@ import dev.agora.core.store.apply.WriteSet;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +30,6 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -81,10 +79,10 @@ final class RocksDatabase {
     private volatile @Nullable String damage; // Set by whoever meets it.
     private volatile @Nullable String writeFailure; // Set by the applying thread.
 
-    private RocksDatabase(Path path, SpaceWait space) throws RocksDBException {
+    private RocksDatabase(Path path, SpaceWait space, FoundFiles found) throws RocksDBException {
         this.path = path;
         this.space = space;
-        this.tables = new TableOptions(familiesIn(path));
+        this.tables = new TableOptions(found.families());
         this.options = WalTracking.options()
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
@@ -114,26 +112,24 @@ final class RocksDatabase {
         this.manifest = new Manifest(db, handle(Table.META), this::flush);
     }
 
-    private static List<byte[]> familiesIn(Path path) throws RocksDBException {
-        try (Options plain = new Options()) {
-            return Files.exists(path.resolve("CURRENT"))
-                    ? RocksDB.listColumnFamilies(plain, path.toString())
-                    : List.of();
-        }
-    }
-
     /** Opens or creates a database. @throws StoreException when it is damaged or cannot be used */
     static RocksDatabase open(Path path, SpaceWait space) {
         RocksLibrary.load();
+        FoundFiles found;
         RocksDatabase database;
         try {
-            database = new RocksDatabase(path, space);
+            found = FoundFiles.in(path);
+            database = new RocksDatabase(path, space, found);
         } catch (RocksDBException failed) {
             throw translate(path, "opened", failed);
         }
         try {
             database.flush(); // See WalTracking.
+            found.removeAllBut(database.upkeep.messageFiles().values());
             return database;
+        } catch (RocksDBException failed) {
+            database.close();
+            throw translate(path, "opened", failed);
         } catch (StoreException failed) {
             database.close();
             throw failed;

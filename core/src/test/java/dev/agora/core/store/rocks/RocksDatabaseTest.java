@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -38,6 +39,24 @@ class RocksDatabaseTest {
             }
 
             await().atMost(Duration.ofSeconds(60)).until(() -> rewrite.garbageBytes() > 90 * 10_000);
+        } finally {
+            database.close();
+        }
+    }
+
+    @Test
+    void removesAFileOfMessagesThatACrashHasCutOff(@TempDir Path folder) throws IOException {
+        RocksDatabase before = RocksDatabase.open(folder, new SpaceWait());
+        write(before, 10);
+        before.close();
+        Path whole = Damage.largest(folder, ".blob");
+        Path cut = Files.write(folder.resolve("000999.blob"), Arrays.copyOf(Files.readAllBytes(whole), 50_000));
+
+        RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
+        try {
+            assertThat(cut).doesNotExist();
+            assertThat(database.tryRead(state -> state.get(Table.BLOBS, Keys.number(9))))
+                    .isPresent();
         } finally {
             database.close();
         }
