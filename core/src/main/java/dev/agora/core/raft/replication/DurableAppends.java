@@ -50,12 +50,22 @@ final class DurableAppends {
         if (entries.stream().anyMatch(entry -> replaces(entry, log))) {
             Truncation truncation = new Truncation(log, entries.getLast().getIndex());
             truncations.add(truncation);
-            answer = FollowerRules.append(division, request)
+            answer = FollowerRules.append(division, withSafeCommit(division, request))
                     .whenComplete((reply, failure) -> truncations.remove(truncation));
         } else {
-            answer = FollowerRules.append(division, request);
+            answer = FollowerRules.append(division, withSafeCommit(division, request));
         }
         return answer.thenCompose(reply -> onceOnDisk(reply, division, maxPauses));
+    }
+
+    /**
+     * The request or heartbeat, but without its commit index while the flush index may count replaced entries. Ratis would apply the new ones before they are on
+     * disk, and after a crash the replica would seem to have applied the old ones.
+     */
+    AppendEntriesRequestProto withSafeCommit(RaftServer.Division division, AppendEntriesRequestProto request) {
+        return isTruncating() || hasEnded(division)
+                ? request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build()
+                : request;
     }
 
     private static boolean replaces(LogEntryProto entry, RaftLog log) {

@@ -104,7 +104,7 @@ final class FollowerRules {
                     || log.contains(end)) {
                 chunk.clearLastRaftConfigurationLogEntryProto();
             } else {
-                truncate(log, end.getIndex());
+                truncate(division, end.getIndex());
                 // At their own index the log may have or get another entry, and Ratis would fail on the two.
                 chunk.getLastRaftConfigurationLogEntryProtoBuilder().setIndex(end.getIndex());
                 writeMembersRarely(division, chunk);
@@ -145,12 +145,18 @@ final class FollowerRules {
     }
 
     /** Raft §7 discards a log that contradicts the snapshot. Ratis discards only one that ends before it, and as leader could send the rest to others. */
-    private static void truncate(RaftLog log, long from) {
+    private static void truncate(RaftServer.Division division, long from) throws IOException {
+        RaftLog log = division.getRaftLog();
         if (log.getTermIndex(from) != null) {
             log.truncate(from)
                     .copy()
                     .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
                     .join();
+            if (log.getFlushIndex() >= from) { // Ratis passes over an error of the disk here.
+                IOException failed = new IOException("the entries from " + from + " on cannot be removed from the log");
+                division.getStateMachine().event().notifyLogFailed(failed, null);
+                throw failed;
+            }
         }
     }
 }

@@ -43,10 +43,10 @@ record PeerServer(RaftServer server, ApplyBacklog backlog, DurableAppends append
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
         Object first = arguments == null ? null : arguments[0];
         if (method.getName().equals("appendEntriesAsync") && first instanceof AppendEntriesRequestProto request) {
-            if (request.getEntriesCount() == 0) {
-                return server.appendEntriesAsync(FollowerRules.heartbeat(request));
-            }
             RaftServer.Division division = division(request.getServerRequest());
+            if (request.getEntriesCount() == 0) {
+                return server.appendEntriesAsync(FollowerRules.heartbeat(appends.withSafeCommit(division, request)));
+            }
             backlog.admit(request, division);
             if (request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
                 RatisThreads.endListenersTimer(division);

@@ -179,11 +179,35 @@ class DurableAppendsTest {
         disk.stall();
         var _ = durable.appendEntriesAsync(entry(1, 3));
         await().atMost(LONG).until(() -> disk.flushing == 3);
-        CompletableFuture<AppendEntriesReplyProto> replacing = durable.appendEntriesAsync(entry(2, 1));
+        CompletableFuture<AppendEntriesReplyProto> replacing = durable.appendEntriesAsync(
+                entry(2, 1).toBuilder().setLeaderCommit(1).build());
 
         disk.done.completeExceptionally(new IOException("Input/output error"));
 
         assertThat(replacing).failsWithin(LONG).withThrowableThat().withMessageContaining("entry 1 may not be on disk");
+        assertThat(ratis.getDivision(GROUP).getRaftLog().getLastCommittedIndex())
+                .isLessThan(1);
+    }
+
+    @Test
+    void aHeartbeatCommitsNoEntryWhoseTruncationIsNotOnDisk() throws IOException {
+        assertConfirms(durable.appendEntriesAsync(entry(1, 1)), 1);
+        disk.stall();
+        var replacing = durable.appendEntriesAsync(entry(2, 1));
+        RaftLog log = ratis.getDivision(GROUP).getRaftLog();
+        var heartbeat = entry(2, 1).toBuilder()
+                .clearEntries()
+                .setPreviousLog(TermIndex.valueOf(2, 1).toProto())
+                .setLeaderCommit(1)
+                .build();
+
+        assertThat(durable.appendEntriesAsync(heartbeat)).succeedsWithin(LONG);
+        assertThat(log.getLastCommittedIndex()).isLessThan(1);
+
+        disk.resume();
+        assertConfirms(replacing, 1);
+        assertThat(durable.appendEntriesAsync(heartbeat)).succeedsWithin(LONG);
+        assertThat(log.getLastCommittedIndex()).isOne();
     }
 
     @Test

@@ -1,9 +1,12 @@
 package dev.agora.core.raft.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -95,6 +98,24 @@ class FollowerRulesTest extends OnFollower {
 
         assertThat(division.getRaftLog().getTermIndex(2)).isNull();
         append(3, entry(3, 4));
+    }
+
+    @Test
+    void installsNoSnapshotOverALogThatCannotBeTruncated() throws IOException {
+        append(2, entry(2, 2), entry(2, 3), entry(2, 4), entry(2, 5));
+        Path segment = division.getRaftStorage()
+                .getStorageDir()
+                .getCurrentDir()
+                .toPath()
+                .resolve("log_inprogress_0");
+        Files.delete(segment);
+        Files.createDirectory(segment);
+        var last = chunk(3, members(3, 2, "leader", "follower"));
+        last.getSnapshotChunkBuilder().setDone(true);
+
+        assertThatIOException()
+                .isThrownBy(() -> FollowerRules.install(division, last.build()))
+                .withMessageContaining("from 3 on cannot be removed");
     }
 
     @Test
