@@ -13,6 +13,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
@@ -369,6 +370,8 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         private final Consumer<Throwable> bugs;
         /** What came with the read under way; owned by the event loop. */
         private final List<Runnable> arrived = new ArrayList<>(1);
+        /** Reads that the serial thread has not finished; owned by the event loop. TLS also reads by itself, until a record is whole. */
+        private int underWay;
 
         Inbound(ConnectionHandler protocol, boolean waitsForTls, Consumer<Throwable> bugs) {
             this.protocol = protocol;
@@ -407,6 +410,10 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
         @Override
         public void channelReadComplete(ChannelHandlerContext context) {
+            if (arrived.isEmpty() && underWay > 0) {
+                return;
+            }
+            underWay++;
             List<Runnable> pieces = List.copyOf(arrived);
             arrived.clear();
             tasks.execute(() -> {
@@ -431,7 +438,10 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
                 if (isSilent) {
                     acknowledge();
                 }
-                channel.flush().read();
+                channel.flush();
+                if (--underWay == 0) {
+                    channel.read();
+                }
             });
         }
 
@@ -454,6 +464,9 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
                 } else if (waitsForTls) {
                     post(protocol::opened);
                 }
+            } else if (event instanceof SslCloseCompletionEvent end && end.isSuccess()) {
+                channel.pipeline().addFirst(new Discard());
+                arrived.add(() -> post(NettyConnection.this::close)); // Behind what came with it.
             } else if (event instanceof ChannelInputShutdownEvent) {
                 post(NettyConnection.this::close); // The client says no more, but may still read.
             }

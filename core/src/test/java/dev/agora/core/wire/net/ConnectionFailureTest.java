@@ -1,6 +1,7 @@
 package dev.agora.core.wire.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +14,8 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.TlsMaterial;
 import dev.agora.spi.tck.LogLines;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufAllocatorMetricProvider;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -23,16 +26,19 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** A bug that ends a connection is logged as an error, and a client's mistake is not. */
+/** A bug that ends a connection is logged as an error, and a client's mistake is not. Nor does that cost memory. */
 final class ConnectionFailureTest {
     @AutoClose
     private final LogLines log = new LogLines(TcpServer.class.getName());
@@ -97,6 +103,58 @@ final class ConnectionFailureTest {
         } finally {
             logger.setLevel(null);
         }
+    }
+
+    @Test
+    void closesWhenAClientEndsTls() throws IOException {
+        try (TcpServer server = start(TestTls.server(), Echo::new);
+                Socket plain = keptOpen(server);
+                Socket client = TestTls.client(plain)) {
+            assertThat(client.getInputStream().read()).isEqualTo('1');
+
+            client.shutdownOutput();
+
+            assertThatCode(plain.getInputStream()::readAllBytes).doesNotThrowAnyException();
+        }
+    }
+
+    @Test
+    void keepsNothingOfWhatFollowsTheEndOfTls() throws IOException {
+        CompletableFuture<Void> mayGreet = new CompletableFuture<>();
+        Function<Connection, ConnectionHandler> busy = connection -> {
+            connection.post(mayGreet::join); // So the connection stays.
+            return new Echo(connection);
+        };
+        byte[] record = Arrays.copyOf(HexFormat.of().parseHex("1703033ffb"), 0x4000);
+        var memory = ((ByteBufAllocatorMetricProvider) ByteBufAllocator.DEFAULT).metric();
+        try (TcpServer server = start(TestTls.server(), busy);
+                Socket plain = keptOpen(server);
+                SSLSocket client = (SSLSocket) TestTls.client(plain)) {
+            client.startHandshake();
+            client.shutdownOutput();
+            long before = memory.usedDirectMemory();
+
+            for (int sent = 0; sent < 100 << 20; sent += record.length) {
+                plain.getOutputStream().write(record);
+            }
+
+            long taken = memory.usedDirectMemory() - before;
+            mayGreet.complete(null);
+            assertThat(taken).isLessThan(30 << 20);
+        }
+    }
+
+    /** A socket that goes on when its TLS says that it sends no more. */
+    private static Socket keptOpen(TcpServer server) throws IOException {
+        Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(), server.boundPort("test").orElseThrow()) {
+            @Override
+            public void shutdownOutput() {
+                // No FIN follows the close_notify.
+            }
+        };
+        socket.setSoTimeout(30_000);
+        return socket;
     }
 
     private static InputStream stream(String text) {
