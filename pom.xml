@@ -34,7 +34,9 @@
     <jmh.version>1.37</jmh.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <jdkFlags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jdkFlags>
-    <testJvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:InitialRAMPercentage=5 -Dkeystore.pkcs12.keyPbeIterationCount=1</testJvm>
+    <!-- ./verify turns huge pages on where the kernel offers them; elsewhere the JVM would warn. -->
+    <pages>-XX:-UseTransparentHugePages</pages>
+    <testJvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${pages} -XX:InitialRAMPercentage=5 -Dkeystore.pkcs12.keyPbeIterationCount=1</testJvm>
     <!-- Every other warning of Error Prone fails the build. These are off:
          AddressSelection: tests name 127.0.0.1 on purpose. ArrayRecordComponent: records carry bytes without copying them.
          EnumOrdinal: StoredOrdinalsTest holds the orders that are stored. ImmutableEnumChecker, InlineMeSuggester, StringSplitter: their remedies need Guava
@@ -42,7 +44,7 @@
     <epOff>-Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:JdkObsolete:OFF</epOff>
     <epExtra/>
     <!-- JVMs that run the tests of core side by side. -->
-    <testForks>3</testForks>
+    <testForks>4</testForks>
     <classesBelow>target</classesBelow>
     <checkstyle.version>14.4.0</checkstyle.version>
     <palantir.version>2.103.0</palantir.version>
@@ -164,6 +166,7 @@
             <!-- A compiler runs too briefly to gain from being compiled well itself: 40 % less processor time. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J${pages}</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
