@@ -140,20 +140,24 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
     }
 
     private RpcChannel channel(NodeId node, HostPort address) {
-        return byNode.compute(node, (id, present) -> {
+        List<RpcChannel> moved = new ArrayList<>();
+        RpcChannel channel = byNode.compute(node, (id, present) -> {
             SslContext now = tls;
             if (present != null && present.isOf(now)) {
                 if (present.address().equals(address)) {
                     return present;
                 }
                 log.info("node {} moved from {} to {}", node, present.address(), address);
-                present.close();
+                moved.add(present);
             } else {
                 retire(present);
             }
             return new RpcChannel(
                     address, ClusterAuthority.serverName(node), now, inactivity, () -> disconnected(node));
         });
+        moved.forEach(
+                RpcChannel::close); // Outside the map's lock: its calls fail here, and their callers may call again.
+        return channel;
     }
 
     /**

@@ -107,6 +107,34 @@ class NodeRpcIT {
     }
 
     @Test
+    void aMembersConnectionDoesNotGiveWayToHandshakes() throws IOException {
+        List<Socket> abandoned = new ArrayList<>();
+        Set<NodeId> gone = ConcurrentHashMap.newKeySet();
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            TestCluster.Running server = cluster.start(1, "n1", List.of());
+            server.node().rpc().serve("echo", (_, request) -> request);
+            server.node().watch(gone::add, _ -> {});
+            HostPort address = server.node().address("127.0.0.1");
+            try (GrpcNodeRpc rpc = caller("a key of the raft tests", address)) {
+                rpc.onDisconnect(gone::add);
+                assertThat(rpc.call(ONE, "echo", new byte[1], LONG)).succeedsWithin(LONG);
+
+                while (abandoned.size() < 2 * PeerTls.MOST_HANDSHAKES) {
+                    abandoned.add(new Socket("127.0.0.1", address.port()));
+                }
+                await().atMost(LONG).until(() -> abandoned.stream().anyMatch(NodeRpcIT::isClosed));
+
+                assertThat(rpc.call(ONE, "echo", new byte[1], LONG)).succeedsWithin(LONG);
+                assertThat(gone).isEmpty();
+            }
+        } finally {
+            for (Socket socket : abandoned) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
     void answersNodesOfTheClusterAndNobodyElse() throws IOException {
         CountDownLatch never = new CountDownLatch(1);
         CountDownLatch interrupted = new CountDownLatch(1);

@@ -221,12 +221,17 @@ public final class PeerTls {
                     incoming.add(channel);
                     var _ = channel.closeFuture().addListener(_ -> incoming.remove(channel));
                     context.pipeline().replace(this, null, handshake).addFirst(new SilenceLimit());
-                    SslHandler ssl = channel.pipeline().get(SslHandler.class);
-                    if (ssl != null) {
-                        var _ = ssl.handshakeFuture().addListener(_ -> handshakes.end(channel));
-                    }
+                    context.executor().execute(() -> watchHandshake(channel)); // Only then has gRPC added TLS.
                 }
             };
+        }
+
+        /** A channel that has closed meanwhile has no TLS any more. */
+        private void watchHandshake(Channel channel) {
+            SslHandler ssl = channel.pipeline().get(SslHandler.class);
+            if (ssl != null) {
+                var _ = ssl.handshakeFuture().addListener(_ -> handshakes.end(channel));
+            }
         }
 
         @Override
