@@ -46,37 +46,37 @@ final class BrokerProbe {
 
     private final KafkaSettings settings;
 
-    /** How many brokers have failed. The next try goes on behind them, so that silent ones do not use up each budget. */
-    private int failed;
+    /** How many brokers were asked. The next try goes on behind them, so that silent or cut-off ones do not spoil each try. */
+    private int asked;
 
     BrokerProbe(KafkaSettings settings) {
         this.settings = settings;
     }
 
-    /** Returns when one broker answers as expected; otherwise fails as CONFIG when a wrong server answered, else as TRANSIENT. */
-    void requireOne() {
+    /** Once a broker answers as expected, returns those that clients may begin with. Without TLS that is this one alone: they would take another server's greeting for a size, and allocate it. Otherwise fails as CONFIG when a wrong server answered, else as TRANSIENT. */
+    List<ServerAddress> requireOne() {
         boolean isAsked = !settings.security().usesTls(); // brokers log who begins without TLS where it is needed
         String expected = settings.security().usesSasl() ? SASL : PLAIN;
         List<String> seen = new ArrayList<>();
         Optional<CoordinatorException> wrong = Optional.empty();
         long deadline = System.nanoTime() + BUDGET_NANOS;
         List<ServerAddress> brokers = new ArrayList<>(settings.brokers());
-        Collections.rotate(brokers, -failed);
+        Collections.rotate(brokers, -asked);
         for (ServerAddress broker : brokers) {
             if (System.nanoTime() - deadline >= 0) {
                 seen.add(broker + " was not asked any more");
                 continue;
             }
+            asked++;
             try {
                 String found = look(broker, isAsked);
                 if (!isAsked || found.equals(expected)) {
-                    return;
+                    return isAsked ? List.of(broker) : brokers;
                 }
                 wrong = Optional.of(wrong(broker, found));
             } catch (IOException | RuntimeException e) {
                 seen.add(broker + " " + told(e));
             }
-            failed++;
         }
         throw wrong.orElseGet(() -> passing(
                 "BROKER_UNREACHABLE",

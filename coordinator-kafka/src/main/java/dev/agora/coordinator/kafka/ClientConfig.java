@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Builds the configuration of Kafka's admin client, consumer and producer. Pure. */
-record ClientConfig(KafkaSettings settings, int nodeId) {
+/** Builds the configuration of Kafka's admin client, consumer and producer, which ask the {@code first} brokers for the others. Pure. */
+record ClientConfig(KafkaSettings settings, int nodeId, List<ServerAddress> first) {
     private static final int MAX_REQUEST_BYTES = 4 * Payload.MAX_BYTES;
     private static final long NEVER_MILLIS =
             Duration.ofDays(36_500).toMillis(); // the client adds it to the time of day
@@ -22,6 +22,7 @@ record ClientConfig(KafkaSettings settings, int nodeId) {
     Map<String, Object> consumer() {
         Map<String, Object> config = asking("receive");
         config.put("enable.auto.commit", false);
+        config.put("fetch.max.bytes", MAX_REQUEST_BYTES); // empty headers take 80 times their size on the heap
         config.put("auto.offset.reset", "none");
         config.put("allow.auto.create.topics", false);
         return config;
@@ -55,8 +56,8 @@ record ClientConfig(KafkaSettings settings, int nodeId) {
     private Map<String, Object> common(String role) {
         Map<String, Object> config = new HashMap<>(settings.security().client());
         config.put(
-                "bootstrap.servers",
-                settings.brokers().stream().map(ServerAddress::toString).toList());
+                "bootstrap.servers", first.stream().map(ServerAddress::toString).toList());
+        config.put("metadata.recovery.strategy", "none"); // else a client may forget all brokers but the first
         config.put("client.id", settings.clientPrefix() + "-" + nodeId + "-" + role);
         config.put("reconnect.backoff.ms", 100);
         config.put("reconnect.backoff.max.ms", 2_000); // Kafka adds 20 % of jitter

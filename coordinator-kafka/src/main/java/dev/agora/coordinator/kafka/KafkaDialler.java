@@ -23,7 +23,7 @@ final class KafkaDialler implements Dialler {
     private static final long METADATA_PAUSE_MILLIS = 10;
 
     private final KafkaSettings settings;
-    private final ClientConfig config;
+    private final int nodeId;
     private final KafkaErrors errors;
     private final BrokerProbe probe;
     private final TopicSetup setup;
@@ -33,7 +33,7 @@ final class KafkaDialler implements Dialler {
 
     KafkaDialler(CoordinatorContext context, KafkaSettings settings) {
         this.settings = settings;
-        this.config = new ClientConfig(settings, context.nodeId());
+        this.nodeId = context.nodeId();
         this.errors = new KafkaErrors(settings);
         this.probe = new BrokerProbe(settings);
         this.setup = new TopicSetup(settings, context);
@@ -43,9 +43,9 @@ final class KafkaDialler implements Dialler {
 
     @Override
     public Link dial(Inboxes arriving, Window underWay) throws InterruptedException {
-        probe.requireOne();
+        ClientConfig config = new ClientConfig(settings, nodeId, probe.requireOne());
         try {
-            return open(arriving);
+            return open(config, arriving);
         } catch (InterruptException e) {
             throw KafkaErrors.interrupted(e);
         } catch (ExecutionException | KafkaException e) {
@@ -57,7 +57,7 @@ final class KafkaDialler implements Dialler {
         }
     }
 
-    private Link open(Inboxes arriving) throws InterruptedException, ExecutionException {
+    private Link open(ClientConfig config, Inboxes arriving) throws InterruptedException, ExecutionException {
         Admin admin = Admin.create(config.admin());
         KafkaConsumer<byte[], byte[]> consumer = null;
         KafkaProducer<byte[], byte[]> producer = null;

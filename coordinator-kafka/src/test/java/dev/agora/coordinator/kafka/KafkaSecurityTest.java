@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -146,6 +147,26 @@ class KafkaSecurityTest {
             assertThatNoException().isThrownBy(probe::requireTls);
         }
         greeter.join();
+    }
+
+    /** Kafka's clients would read its greeting as a size of 842 MB, and allocate that. */
+    @Test
+    void noClientTalksToAnotherKindOfServerThatIsListedBesideABroker() throws Exception {
+        AtomicInteger calls = new AtomicInteger();
+        try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress()) {
+            @Override
+            public Socket accept() throws IOException {
+                Socket caller = super.accept();
+                calls.incrementAndGet();
+                return caller;
+            }
+        }) {
+            Thread.ofVirtual().start(() -> greet(server));
+
+            meet(Map.of("brokers", broker.plain() + ";127.0.0.1:" + server.getLocalPort()));
+
+            assertThat(calls).hasValue(0);
+        }
     }
 
     private void meet(Map<String, String> settings) {

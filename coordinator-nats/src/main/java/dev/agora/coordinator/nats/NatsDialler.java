@@ -153,6 +153,8 @@ final class NatsDialler implements Dialler {
                 .requestCleanupInterval(Duration.ZERO)
                 .reconnectBufferSize(0)
                 .ignoreDiscoveredServers()
+                .noHeaders() // A header that the client cannot parse ends its reader without a word.
+                .noNoResponders()
                 .bufferSize(settings.readBuffer())
                 .maxMessagesInOutgoingQueue(settings.bounds().window() + SPARE_QUEUE)
                 .dataPortType(NatsSocket.class.getName())

@@ -8,7 +8,6 @@ import dev.agora.spi.support.Link;
 import dev.agora.spi.support.Window;
 import io.nats.client.Connection;
 import io.nats.client.Dispatcher;
-import io.nats.client.impl.Headers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class NatsLink implements Link {
     private static final Logger LOG = LoggerFactory.getLogger(NatsLink.class);
-    /** Header of an empty message that asks the server for the right to publish; receivers skip it. */
+    /** Reply subject of an empty message that asks the server for the right to publish; receivers skip it. */
     private static final String PROBE = "Agora-Probe";
 
     private static final int SILENT_PARTS = 2;
@@ -59,7 +58,7 @@ final class NatsLink implements Link {
         boolean answered = false;
         try {
             Dispatcher dispatcher = connection.createDispatcher(message -> {
-                if (!message.hasHeaders() || !message.getHeaders().containsKey(PROBE)) {
+                if (!PROBE.equals(message.getReplyTo())) {
                     arriving.offer(Payload.copyOf(message.getData()));
                 }
             });
@@ -133,9 +132,7 @@ final class NatsLink implements Link {
     /** Asks for the right to publish without waiting; an earlier refusal is forgotten. */
     private void askToPublish() {
         attempt.forgetPublishRefused();
-        if (connection.getServerInfo().isHeadersSupported()) {
-            connection.publish(topic, new Headers().put(PROBE, "1"), new byte[0]);
-        }
+        connection.publish(topic, PROBE, new byte[0]);
     }
 
     /**

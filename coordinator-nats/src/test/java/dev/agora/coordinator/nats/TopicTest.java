@@ -10,6 +10,8 @@ import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.impl.Headers;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,6 +78,23 @@ class TopicTest {
             await().atMost(Nodes.PATIENCE).until(() -> taken.size() == 3);
             assertThat(taken)
                     .containsExactly(Nodes.payload("garbage"), Payload.copyOf(oversized), Nodes.payload("ours"));
+        }
+    }
+
+    @Test
+    void aHeaderThatTheClientCannotParseCostsNoPayload() throws Exception {
+        try (NatsServer server = NatsServer.running("");
+                Socket stranger = new Socket(
+                        "127.0.0.1", URI.create("nats://" + server.address()).getPort())) {
+            Queue<Payload> taken = new ConcurrentLinkedQueue<>();
+            nodes.started(Map.of("addresses", server.address())).coordinator().subscribe(taken::add);
+
+            String sent = "CONNECT {\"headers\":true,\"verbose\":false}\r\nHPUB " + Topic.NAME
+                    + " 19 22\r\nNATS/1.0\r\nA: ü\r\n\r\nodd\r\n" + "PUB " + Topic.NAME + " 4\r\nnext\r\n";
+            stranger.getOutputStream().write(sent.getBytes(StandardCharsets.UTF_8));
+
+            await().atMost(Nodes.PATIENCE).until(() -> taken.size() == 2);
+            assertThat(taken).containsExactly(Nodes.payload("odd"), Nodes.payload("next"));
         }
     }
 
