@@ -37,7 +37,6 @@ import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuil
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpHeaders;
-import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.TimeValue;
@@ -55,11 +54,6 @@ public final class PushClient implements AutoCloseable {
 
     /** Posts to one host that run or wait for a connection. Each holds two threads, and a silent service would gather one for each subscription. */
     static final int MOST_UNDER_WAY = 1024;
-    /** A user chooses who answers, and the library's default keeps a header of any size in memory. */
-    private static final Http1Config ANSWER_BOUNDS = Http1Config.custom()
-            .setMaxLineLength(8 * 1024)
-            .setMaxHeaderCount(64)
-            .build();
 
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
@@ -86,7 +80,8 @@ public final class PushClient implements AutoCloseable {
         this.sources = sources;
         PoolingHttpClientConnectionManagerBuilder connections = PoolingHttpClientConnectionManagerBuilder.create()
                 .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
-                        .http1Config(ANSWER_BOUNDS)
+                        .http1Config(AnswerParser.BOUNDS)
+                        .responseParserFactory(_ -> new AnswerParser())
                         .build())
                 .setDnsResolver(new PushTargets(reach.allowed, reach.members))
                 .setMaxConnTotal(MOST_CONNECTIONS)
@@ -133,7 +128,7 @@ public final class PushClient implements AutoCloseable {
         }
         try {
             HttpPost post = request(address, subscription, message);
-            return Deadline.within(POST_LIMIT, () -> status(post));
+            return Deadline.within(POST_LIMIT, () -> status(post), post::cancel);
         } catch (IllegalStateException refused) {
             throw isClosed ? new UnavailableException("this node stops") : refused;
         } finally {

@@ -31,24 +31,31 @@ public final class Deadline {
      * @throws IOException of the exchange, or because it was broken off
      */
     public static <T> T within(Duration limit, Exchange<T> exchange) throws IOException {
+        return within(limit, exchange, () -> {});
+    }
+
+    /** The same with a peer that may be hostile. A thread that always has something to read notices no interrupt, so {@code abort} must close its socket. */
+    public static <T> T within(Duration limit, Exchange<T> exchange, Runnable abort) throws IOException {
         CompletableFuture<T> outcome = new CompletableFuture<>();
         Thread thread = Thread.ofVirtual().name("exchange").start(() -> {
             try {
                 outcome.complete(exchange.run());
             } catch (IOException | RuntimeException | Error failed) {
-                outcome.completeExceptionally(failed);
+                outcome.completeExceptionally(new CompletionException(failed)); // Else join throws a cancellation bare.
             }
         });
         boolean isLate = !endsWithin(limit, thread);
         if (isLate) {
             thread.interrupt();
+            abort.run();
         }
         try {
             return outcome.join(); // Also when the caller is interrupted: it must know how far the exchange came.
         } catch (CompletionException failed) {
             throw switch (failed.getCause()) {
-                case IOException broken ->
-                    isLate ? new IOException("broken off; it may take " + limit.toSeconds() + " s", broken) : broken;
+                case Exception broken
+                when isLate -> new IOException("broken off; it may take " + limit.toSeconds() + " s", broken);
+                case IOException broken -> broken;
                 case RuntimeException fault -> throw fault;
                 case null, default -> throw new IllegalStateException(failed);
             };

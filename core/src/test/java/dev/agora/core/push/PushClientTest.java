@@ -8,17 +8,22 @@ import dev.agora.core.crypto.WebPushKey;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.security.AddressRanges;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Posts that reach no push service. */
+/** Posts that reach no push service, or a hostile one. */
 final class PushClientTest {
     private static final String ANNA = "anna@example.org";
 
@@ -52,9 +57,44 @@ final class PushClientTest {
                 .isInstanceOf(UnavailableException.class);
     }
 
+    @Test
+    void refusesToSwitchProtocols(@TempDir Path folder) throws IOException {
+        try (PushReceiver receiver = new PushReceiver(folder);
+                PushClient client =
+                        client(AddressRanges.parse(List.of("127.0.0.0/8", "::1")), Optional.of(receiver.authority()))) {
+            receiver.answerBy(exchange -> {
+                exchange.getResponseHeaders().set("Upgrade", "TLS/1.2");
+                exchange.sendResponseHeaders(101, -1);
+            });
+
+            assertThatThrownBy(() -> client.post(ANNA, subscription(receiver.url()), "{}"))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("switches protocols");
+        }
+    }
+
+    @Test
+    void readsEightInterimAnswersBeforeEachFinalOne() throws Exception {
+        String eight = "HTTP/1.1 100 Continue\r\n\r\n".repeat(8);
+        var answers = new ByteArrayInputStream(
+                (eight + "HTTP/1.1 201 Created\r\n\r\n" + eight + eight).getBytes(StandardCharsets.US_ASCII));
+        var buffer = new SessionInputBufferImpl(1024);
+        AnswerParser parser = new AnswerParser();
+
+        for (int head = 0; head < 8 + 1 + 8; head++) {
+            assertThat(parser.parse(buffer, answers)).isNotNull();
+        }
+
+        assertThatThrownBy(() -> parser.parse(buffer, answers)).hasMessageContaining("more than 8 interim answers");
+    }
+
     private static PushClient client() throws IOException {
+        return client(AddressRanges.none(), Optional.empty());
+    }
+
+    private static PushClient client(AddressRanges allowed, Optional<Path> trust) throws IOException {
         return new PushClient(
-                new PushClient.Reach(AddressRanges.none(), Set::of, Optional.empty()),
+                new PushClient.Reach(allowed, Set::of, trust),
                 new WebPushKey(() -> TestKeys.named("a key of the push tests")),
                 Sources.system());
     }

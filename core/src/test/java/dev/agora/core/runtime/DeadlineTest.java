@@ -39,6 +39,15 @@ final class DeadlineTest {
     }
 
     @Test
+    void abortsAnExchangeThatNoticesNoInterrupt() {
+        CompletableFuture<Void> socket = new CompletableFuture<>();
+
+        assertThatIOException()
+                .isThrownBy(() -> Deadline.within(Duration.ofMillis(50), socket::join, () -> socket.cancel(false)))
+                .withMessageStartingWith("broken off");
+    }
+
+    @Test
     void endsTheExchangeOfACallerThatIsInterrupted() {
         Thread.currentThread().interrupt();
 
