@@ -91,6 +91,16 @@ final class AnswerRoomTest {
     }
 
     @Test
+    void countsALongNumberByItsDigits() throws Exception {
+        String references = many(500, each -> "'#r" + each + "': {'resultOf': '0', 'name': 'Core/echo', 'path': '/n'}");
+
+        JsonNode answers = call("['Core/echo', {'n': [" + many(5, _ -> "9".repeat(1000)) + "]}, '0'], ['Core/echo', {"
+                + references + "}, '1']");
+
+        assertThat(answers.at("/1/1/type").asText()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
     void countsTheAnswersOfAllCallsTogether() throws Exception {
         append("Subject: s\r\n\r\n", 300, Set.of());
 

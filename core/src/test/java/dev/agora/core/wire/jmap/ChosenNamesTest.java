@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.management.ThreadMXBean;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.wire.jmap.call.JmapRequest;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,6 +34,28 @@ final class ChosenNamesTest {
                 .isNotSameAs(Json.request(text).fieldNames().next());
         assertThat(Json.read(text).fieldNames().next())
                 .isNotSameAs(Json.read(text).fieldNames().next());
+    }
+
+    @Test
+    void readsLongNamesWithoutCopyingThemAgainAndAgain() throws IOException {
+        ObjectNode names = Json.object();
+        IntStream.range(0, 400).forEach(number -> names.put(number + "n".repeat(6200), 1));
+        byte[] text = Json.write(names);
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        assertThat(Json.request(text).size()).isEqualTo(400);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(20L * text.length);
+    }
+
+    @Test
+    void readsOnlyUtf8AndPassesOverItsMark() throws IOException {
+        assertThat(Json.request("\uFEFF{\"ü\":1}".getBytes(StandardCharsets.UTF_8))
+                        .has("ü"))
+                .isTrue();
+        assertThatThrownBy(() -> Json.request("{\"ü\":1}".getBytes(StandardCharsets.ISO_8859_1)))
+                .isInstanceOf(IOException.class);
     }
 
     @Test

@@ -12,12 +12,16 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agora.core.mime.MailDates;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
@@ -30,6 +34,8 @@ public final class Json {
     private static final long MOST_TOKENS = 500_000;
 
     private static final int NODE_OCTETS = 64;
+    /** RFC 8259 §8.1 lets a parser ignore it. */
+    private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
     /** RFC 3339 §5.6: a year has four digits. */
     private static final int LAST_YEAR = 9999;
 
@@ -44,7 +50,8 @@ public final class Json {
 
     private static ObjectMapper mapper(StreamReadConstraints.Builder limits) {
         return new ObjectMapper(JsonFactory.builder()
-                        .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                        // Its table would keep 6,000 names of any length, and is copied for each long one.
+                        .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                         .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                         .streamReadConstraints(
                                 limits.maxStringLength(LONGEST_TEXT).build())
@@ -84,6 +91,8 @@ public final class Json {
         long octets = NODE_OCTETS;
         if (value instanceof TextNode text) {
             octets += weight(text.textValue());
+        } else if (value.isBigInteger()) {
+            octets += value.bigIntegerValue().bitLength(); // More than twice its digits.
         } else if (value instanceof ObjectNode object) {
             for (var field : object.properties()) {
                 octets += weight(field.getKey()) + weight(field.getValue());
@@ -120,9 +129,10 @@ public final class Json {
     }
 
     private static JsonNode read(ObjectMapper mapper, byte[] bytes) throws IOException {
-        // A factory remembers 6,000 names of any length, and refuses texts once their hashes collide. So each text gets
-        // its own.
-        JsonNode value = mapper.reader().with(mapper.getFactory().copy()).readTree(bytes);
+        int start = Arrays.mismatch(bytes, BYTE_ORDER_MARK) == BYTE_ORDER_MARK.length ? BYTE_ORDER_MARK.length : 0;
+        // Jackson's own reader would replace what is no UTF-8.
+        JsonNode value = mapper.readTree(new InputStreamReader(
+                new ByteArrayInputStream(bytes, start, bytes.length), StandardCharsets.UTF_8.newDecoder()));
         if (!isWhole(value)) {
             throw new IOException("a text has half a character, or a number is too large");
         }

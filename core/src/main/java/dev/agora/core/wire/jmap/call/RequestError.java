@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap.call;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.wire.http.HttpRequest;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.util.Map;
 
 /** A request fails as a whole: problem details for an HTTP answer (RFC 8620 §3.6.1, RFC 7807). */
@@ -29,8 +30,9 @@ public final class RequestError extends Exception {
 
     /** What came is no JSON as JMAP has it. */
     public static RequestError notJson(IOException malformed) {
-        String detail =
-                String.valueOf(malformed.getMessage()).lines().findFirst().orElse("");
+        String detail = malformed instanceof CharacterCodingException
+                ? "it is no UTF-8"
+                : String.valueOf(malformed.getMessage()).lines().findFirst().orElse("");
         return of("notJSON", "the request is no I-JSON: " + detail);
     }
 
