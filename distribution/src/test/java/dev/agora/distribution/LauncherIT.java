@@ -70,6 +70,19 @@ class LauncherIT {
         assertThat(Files.readAllLines(key)).singleElement().asString().doesNotContain("warning");
     }
 
+    /** In another language, no bad sector would count as damage. */
+    @Test
+    void givesTheJvmNoLanguageButEnglish(@TempDir Path jdk) throws Exception {
+        Files.copy(Path.of(System.getProperty("java.home"), "release"), jdk.resolve("release"));
+        Path java = Files.createDirectory(jdk.resolve("bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\necho \"locale $LC_ALL, language ${LANGUAGE:-none}\"\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        String agora = Archive.home().resolve("bin/agora").toString();
+
+        assertThat(Tool.run("env", "JAVA_HOME=" + jdk, "LANG=C.UTF-8", "LC_ALL=", "LANGUAGE=de", agora, "--version"))
+                .contains("locale C.UTF-8, language none");
+    }
+
     private static Path copyScripts(Path home) throws IOException {
         Path bin = Files.createDirectories(home.resolve("bin"));
         for (String script : List.of("agora", "find-java")) {

@@ -21,11 +21,20 @@ public final class FatalFailureFilter extends TurboFilter {
             @Nullable String format,
             Object @Nullable [] arguments,
             @Nullable Throwable failure) {
-        // SLF4J also takes a failure as the last argument.
-        Object last = arguments == null || arguments.length == 0 ? failure : arguments[arguments.length - 1];
-        if (last instanceof Throwable logged) {
-            FatalFailures.endOn(logged);
+        if (failure != null) {
+            FatalFailures.endOn(failure);
         }
-        return FilterReply.NEUTRAL;
+        // SLF4J also takes a failure as the last argument.
+        if (arguments != null && arguments.length > 0 && arguments[arguments.length - 1] instanceof Throwable last) {
+            FatalFailures.endOn(last);
+        }
+        // These two ask whether warnings are on, and else keep the failure to themselves. Their level still drops the
+        // warning.
+        boolean isAsked = level == Level.WARN && format == null && failure == null;
+        return isAsked
+                        && (logger.getName().startsWith("io.netty")
+                                || logger.getName().startsWith("org.apache.ratis"))
+                ? FilterReply.ACCEPT
+                : FilterReply.NEUTRAL;
     }
 }
