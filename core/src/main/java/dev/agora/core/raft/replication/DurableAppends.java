@@ -68,6 +68,14 @@ final class DurableAppends {
                 : request;
     }
 
+    /** Refuses a snapshot whose last entry is still on its way to the disk. That entry can be neither committed nor overtaken; the leader tries again. */
+    void requireSettled(RaftServer.Division division, TermIndex end) throws IOException {
+        RaftLog log = division.getRaftLog();
+        if (log.contains(end) && (isTruncating() || log.getFlushIndex() < end.getIndex() || hasEnded(division))) {
+            throw new IOException("entry " + end.getIndex() + " is not on disk yet; the disk of this node is slow");
+        }
+    }
+
     private static boolean replaces(LogEntryProto entry, RaftLog log) {
         TermIndex held = log.getTermIndex(entry.getIndex());
         return held != null && held.getTerm() != entry.getTerm();

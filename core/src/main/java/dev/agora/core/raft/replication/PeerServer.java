@@ -16,6 +16,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +58,11 @@ record PeerServer(RaftServer server, ApplyBacklog backlog, DurableAppends append
         }
         if (first instanceof InstallSnapshotRequestProto request) {
             RaftServer.Division division = division(request.getServerRequest());
-            return snapshots.take(
-                    IncomingSnapshots.folder(division), request, chunk -> FollowerRules.install(division, chunk));
+            return snapshots.take(IncomingSnapshots.folder(division), request, chunk -> {
+                appends.requireSettled(
+                        division, TermIndex.valueOf(chunk.getSnapshotChunk().getTermIndex()));
+                return FollowerRules.install(division, chunk);
+            });
         }
         if (first instanceof RequestVoteRequestProto request) {
             return Votes.answer(division(request.getServerRequest()), request);

@@ -211,6 +211,21 @@ class DurableAppendsTest {
     }
 
     @Test
+    void aSnapshotWaitsUntilItsLastEntryIsOnDisk() throws IOException {
+        RaftServer.Division division = ratis.getDivision(GROUP);
+        DurableAppends appends = new DurableAppends(ratis);
+        assertConfirms(appends.append(division, entry(1, 1)), 1);
+        disk.stall();
+        var replacing = appends.append(division, entry(2, 1));
+
+        assertThatIOException().isThrownBy(() -> appends.requireSettled(division, TermIndex.valueOf(2, 1)));
+
+        disk.resume();
+        assertConfirms(replacing, 1);
+        appends.requireSettled(division, TermIndex.valueOf(2, 1));
+    }
+
+    @Test
     void aRefusalDoesNotWaitForTheDisk() throws IOException {
         disk.stall();
 
