@@ -34,7 +34,6 @@
     <jmh.version>1.37</jmh.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <jdkFlags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jdkFlags>
-    <!-- ./verify turns huge pages on where the kernel offers them; elsewhere the JVM would warn. -->
     <pages>-XX:-UseTransparentHugePages</pages>
     <testJvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${pages} -XX:InitialRAMPercentage=5 -Dkeystore.pkcs12.keyPbeIterationCount=1</testJvm>
     <!-- Every other warning of Error Prone fails the build. These are off:
@@ -44,7 +43,7 @@
     <epOff>-Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:JdkObsolete:OFF</epOff>
     <epExtra/>
     <!-- JVMs that run the tests of core side by side. -->
-    <testForks>4</testForks>
+    <testForks>3</testForks>
     <classesBelow>target</classesBelow>
     <checkstyle.version>14.4.0</checkstyle.version>
     <palantir.version>2.103.0</palantir.version>
@@ -189,6 +188,9 @@
     </plugins>
   </build>
   <profiles>
+    <!-- ./verify asks for huge pages where the kernel offers them; elsewhere the JVM would warn. -->
+    <profile><id>huge-pages</id><activation><property><name>build.huge-pages</name></property></activation>
+      <properties><pages>-XX:+UseTransparentHugePages</pages></properties></profile>
     <!-- What runs, without what only checks it: for ./agora and benchmarks/run. The SPI keeps its tests, for the kit is a library. -->
     <profile><id>quick</id><activation><property><name>build.quick</name></property></activation>
       <properties><maven.test.skip>true</maven.test.skip><maven.source.skip>true</maven.source.skip><maven.javadoc.skip>true</maven.javadoc.skip><epExtra>-XepDisableAllChecks</epExtra></properties></profile>
