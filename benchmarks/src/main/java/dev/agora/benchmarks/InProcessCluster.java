@@ -149,6 +149,7 @@ public final class InProcessCluster implements AutoCloseable {
                     metadata.isShortOfSpace(),
                     metadata.isBehind(),
                     metadata.isWithoutAccounts(),
+                    metadata.isStarting(),
                     metadata.keys());
             return new Member(member.id(), member.boot(), member.state(), shown);
         }

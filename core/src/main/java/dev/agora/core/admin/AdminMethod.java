@@ -244,6 +244,7 @@ public record AdminMethod(
                     "restored a backup",
                     "cluster",
                     "key",
+                    "format",
                     "merge"),
             local(
                     "x:Backup/abandonRestore",

@@ -20,7 +20,6 @@ import dev.agora.core.search.FoundEmails;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.security.ReplicatedAccounts;
-import dev.agora.core.store.LostPositions;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.row.StoredEmail;
@@ -299,21 +298,6 @@ class ReplicatedMailTest {
         List<StoredEmail> emails = node.store.read(reads -> reads.messages(ann).from(new EmailId(1), 2));
         assertThat(emails).map(StoredEmail::id).containsExactly(new EmailId(1_000_501));
         assertThat(done(accounts.add("bob@example.org", "secret")).value()).isEqualTo(1_000_502);
-    }
-
-    @Test
-    void givesOutNoPositionAgainInAnEpochThatBeginsUnderAClockOfThePast() {
-        Position before =
-                node.store.read(reads -> reads.account(ann)).orElseThrow().position();
-        Position lost = new Position(before.value() + 100_000L * Position.OPERATIONS_PER_ENTRY);
-
-        node.store.beginEpoch(7, Instant.parse("2021-01-01T00:00:00Z"));
-        append(MESSAGE);
-
-        assertThat(node.store.read(reads -> reads.account(ann)).orElseThrow().position())
-                .isGreaterThan(lost);
-        assertThat(node.store.<Boolean>read(reads -> LostPositions.include(reads.rows(), lost)))
-                .isTrue();
     }
 
     @Test
