@@ -34,16 +34,15 @@
     <jmh.version>1.37</jmh.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <jdkFlags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jdkFlags>
-    <pages>-XX:-UseTransparentHugePages</pages>
-    <testJvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${pages} -XX:InitialRAMPercentage=5 -Dkeystore.pkcs12.keyPbeIterationCount=1</testJvm>
+    <testJvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:InitialRAMPercentage=5 -Dkeystore.pkcs12.keyPbeIterationCount=1</testJvm>
     <!-- Every other warning of Error Prone fails the build. These are off:
          AddressSelection: tests name 127.0.0.1 on purpose. ArrayRecordComponent: records carry bytes without copying them.
          EnumOrdinal: StoredOrdinalsTest holds the orders that are stored. ImmutableEnumChecker, InlineMeSuggester, StringSplitter: their remedies need Guava
          or Error Prone's annotations. JdkObsolete: it objects to SortedSet. -->
     <epOff>-Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:JdkObsolete:OFF</epOff>
     <epExtra/>
-    <!-- JVMs that run the tests of core side by side. -->
-    <testForks>3</testForks>
+    <!-- JVMs that run the tests of core side by side. They wait more than they compute. -->
+    <testForks>4</testForks>
     <classesBelow>target</classesBelow>
     <checkstyle.version>14.4.0</checkstyle.version>
     <palantir.version>2.103.0</palantir.version>
@@ -165,7 +164,6 @@
             <!-- A compiler runs too briefly to gain from being compiled well itself: 40 % less processor time. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J${pages}</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -188,9 +186,6 @@
     </plugins>
   </build>
   <profiles>
-    <!-- ./verify asks for huge pages where the kernel offers them; elsewhere the JVM would warn. -->
-    <profile><id>huge-pages</id><activation><property><name>build.huge-pages</name></property></activation>
-      <properties><pages>-XX:+UseTransparentHugePages</pages></properties></profile>
     <!-- What runs, without what only checks it: for ./agora and benchmarks/run. The SPI keeps its tests, for the kit is a library. -->
     <profile><id>quick</id><activation><property><name>build.quick</name></property></activation>
       <properties><maven.test.skip>true</maven.test.skip><maven.source.skip>true</maven.source.skip><maven.javadoc.skip>true</maven.javadoc.skip><epExtra>-XepDisableAllChecks</epExtra></properties></profile>
