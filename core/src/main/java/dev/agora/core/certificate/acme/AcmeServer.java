@@ -93,6 +93,7 @@ final class AcmeServer implements AutoCloseable {
     /** One request with a deadline. The library's timeout ends with the header of the answer, so a body that stalls would hold the task for ever. */
     private final class TimedConnection extends DefaultConnection {
         private final CompletableFuture<Void> deadline;
+        private boolean fetchesNonce;
 
         TimedConnection(HttpConnector connector) {
             super(connector);
@@ -104,9 +105,22 @@ final class AcmeServer implements AutoCloseable {
                     CompletableFuture.delayedExecutor(longestRequest.toMillis(), TimeUnit.MILLISECONDS));
         }
 
+        /** The library does this within a signed request, and closes the connection in between. */
+        @Override
+        public void resetNonce(Session of) throws AcmeException {
+            fetchesNonce = true;
+            try {
+                super.resetNonce(of);
+            } finally {
+                fetchesNonce = false;
+            }
+        }
+
         @Override
         public void close() {
-            deadline.cancel(false);
+            if (!fetchesNonce) {
+                deadline.cancel(false);
+            }
             super.close();
         }
     }

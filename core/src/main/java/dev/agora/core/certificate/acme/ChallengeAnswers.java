@@ -1,8 +1,10 @@
 package dev.agora.core.certificate.acme;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;
@@ -30,6 +32,7 @@ import java.util.function.Predicate;
 public final class ChallengeAnswers implements AutoCloseable {
     private static final String OBJECT = "AcmeChallenge";
     private static final Duration PATIENCE = Duration.ofSeconds(8);
+    private static final int MOST_NAMES = 100;
 
     private final Store store;
     private final Runnable catchUp;
@@ -37,6 +40,10 @@ public final class ChallengeAnswers implements AutoCloseable {
     private final SoleTask round = new SoleTask(lane, this::catchUp);
     /** Completed by the next round that begins. */
     private final AtomicReference<CompletableFuture<Boolean>> next = new AtomicReference<>(new CompletableFuture<>());
+
+    /** Anybody may ask for one, as often as they like. */
+    private final Cache<AcmeChallengeRow, KeyedChain> made =
+            Caches.builder().maximumSize(MOST_NAMES).build();
 
     /** @param catchUp waits until {@code store} shows what the cluster had acknowledged when it was called */
     public ChallengeAnswers(Store store, Runnable catchUp) {
@@ -51,7 +58,7 @@ public final class ChallengeAnswers implements AutoCloseable {
 
     /** The certificate that proves a host to be ours (RFC 8737 §3); empty when none is ordered for it. */
     public Optional<KeyedChain> certificate(String host) {
-        return find(row -> row.getHost().equals(host)).map(ChallengeAnswers::certificate);
+        return find(row -> row.getHost().equals(host)).map(row -> made.get(row, ChallengeAnswers::certificate));
     }
 
     private static KeyedChain certificate(AcmeChallengeRow row) {

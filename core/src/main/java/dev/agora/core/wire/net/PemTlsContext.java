@@ -1,6 +1,8 @@
 package dev.agora.core.wire.net;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.agora.core.certificate.KeyedChain;
+import dev.agora.core.runtime.Caches;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
@@ -42,6 +44,10 @@ public final class PemTlsContext implements TlsContextSource {
 
     /** A certificate chain and its TLS context. */
     private record Served(KeyedChain chain, boolean hasAuthority, SslContext context) {}
+
+    /** Making one takes some 50 ms, and anybody may ask for it. It goes when its proof is not kept any more. */
+    private final Cache<KeyedChain, SslContext> proving =
+            Caches.builder().weakKeys().build();
 
     /**
      * Without a certificate until {@link #load}.
@@ -117,7 +123,7 @@ public final class PemTlsContext implements TlsContextSource {
     @Override
     public CompletionStage<Optional<SslContext>> proofOf(String host) {
         return CompletableFuture.supplyAsync(
-                () -> proofs.apply(host).map(proof -> context(proof, ACME)),
+                () -> proofs.apply(host).map(proof -> proving.get(proof, _ -> context(proof, ACME))),
                 task -> Thread.ofVirtual().name("acme-proof").start(task));
     }
 }

@@ -2,6 +2,7 @@ package dev.agora.core.certificate.acme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchException;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.agora.core.certificate.KeyedChain;
@@ -117,6 +118,30 @@ class AcmeServerTest {
             assertThatThrownBy(() -> impatient.renewal(chain(), AcmeKey.create()))
                     .isInstanceOf(AcmeFailure.class)
                     .hasMessageEndingWith("its answer did not end within 1 s");
+        }
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void givesUpASignedRequestThatStallsAfterItHasFetchedANonce() throws AcmeFailure {
+        documents.put(
+                "/directory", "{\"newNonce\":\"" + url("/stall") + "\",\"newAccount\":\"" + url("/stall") + "\"}");
+        http.createContext("/stall", exchange -> {
+            boolean isSigned = exchange.getRequestMethod().equals("POST");
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.getResponseHeaders().set("Replay-Nonce", "bm9uY2U");
+            exchange.getResponseHeaders().set("Location", url("/account"));
+            exchange.sendResponseHeaders(200, isSigned ? 1000 : -1);
+            if (isSigned) {
+                exchange.getResponseBody().write('{');
+                exchange.getResponseBody().flush();
+            }
+        });
+
+        try (AcmeServer impatient = new AcmeServer(settings, Duration.ofSeconds(3))) {
+            Exception failed = catchException(() -> impatient.login(AcmeKey.create()));
+
+            assertThat(impatient.failure(failed)).hasMessageEndingWith("its answer did not end within 3 s");
         }
     }
 

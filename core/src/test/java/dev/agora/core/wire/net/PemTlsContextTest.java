@@ -113,6 +113,15 @@ class PemTlsContextTest {
                 .isInstanceOf(IOException.class);
     }
 
+    @Test
+    void preparesAProofOnceForAllWhoAsk() {
+        assertThat(tls.proofOf("acme.example.org").toCompletableFuture().join())
+                .containsSame(tls.proofOf("acme.example.org")
+                        .toCompletableFuture()
+                        .join()
+                        .orElseThrow());
+    }
+
     /** The fingerprint of what comes; afterwards the server's word is read. */
     private String shown(String host, String... protocols) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
