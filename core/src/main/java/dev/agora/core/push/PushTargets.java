@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 
@@ -39,6 +40,10 @@ final class PushTargets extends SystemDefaultDnsResolver {
     /** NAT64 passes these on to the IPv4 address in their last four octets (RFC 6052 §2.1). */
     private static final AddressRange TRANSLATED = AddressRange.parse("64:ff9b::/96");
 
+    /** Each holds one of the 256 threads that carry all sessions, for as long as a user's name server is silent. */
+    private static final int MOST_LOOKUPS = 64;
+
+    private final Semaphore lookups = new Semaphore(MOST_LOOKUPS);
     private final AddressRanges allowed;
     private final Supplier<Set<String>> members;
 
@@ -50,13 +55,24 @@ final class PushTargets extends SystemDefaultDnsResolver {
 
     @Override
     public InetAddress[] resolve(String host) throws UnknownHostException {
-        InetAddress[] found = super.resolve(host);
+        InetAddress[] found = lookUp(host);
         InetAddress[] open = Arrays.stream(found).filter(this::isOpen).toArray(InetAddress[]::new);
         if (open.length == 0) {
             throw new UnknownHostException(
-                    host + " is " + Arrays.toString(found) + ", a private address that push.allow does not name");
+                    host + " is " + found[0].getHostAddress() + ", a private address that push.allow does not name");
         }
         return open;
+    }
+
+    private InetAddress[] lookUp(String host) throws UnknownHostException {
+        if (!lookups.tryAcquire()) {
+            throw new UnknownHostException(host + " is not looked up: " + MOST_LOOKUPS + " others wait for DNS");
+        }
+        try {
+            return super.resolve(host);
+        } finally {
+            lookups.release();
+        }
     }
 
     boolean isOpen(InetAddress given) {

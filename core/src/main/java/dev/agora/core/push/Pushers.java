@@ -62,8 +62,10 @@ public final class Pushers implements ChangeListener, AutoCloseable {
 
     /** Of one account. Addresses that never answer would else take all connections. */
     private static final int POSTS_AT_ONCE = 8;
-    /** Of one account. Those of subscriptions that it has destroyed wait for their turn too. */
+    /** Of one account. Those of subscriptions that it has destroyed count too. */
     private static final int MOST_GREETINGS = 200;
+    /** A greeting still counts for so long after its end, because the JDK keeps each host's addresses for that time (bin/agora). */
+    private static final Duration GREETING_COUNTS = Duration.ofHours(1);
 
     private final Repeats failedPosts = new Repeats(Duration.ofSeconds(10));
     private final MailObjects mail;
@@ -72,7 +74,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     private final Parts parts;
     private final Lane lane = new Lane("push");
     private final Places places = new Places(POSTS_AT_ONCE);
-    /** How many first messages of each account are under way; for all threads. */
+    /** How many first messages of each account count; for all threads. */
     private final Map<AccountId, Integer> greetings = new ConcurrentHashMap<>();
     /** What changed and was not looked at yet; filled by the applying thread. */
     private final Map<AccountId, Set<ChangeType>> news = new ConcurrentHashMap<>();
@@ -388,7 +390,9 @@ public final class Pushers implements ChangeListener, AutoCloseable {
                     Duration.ofSeconds(1L << (2 * failures)),
                     () -> Thread.ofVirtual().name("push-greeting").start(() -> greet(target, message, failures + 1)));
         } else {
-            greetings.computeIfPresent(target.account, (_, count) -> count == 1 ? null : count - 1);
+            var _ = lane.after(
+                    GREETING_COUNTS,
+                    () -> greetings.computeIfPresent(target.account, (_, count) -> count == 1 ? null : count - 1));
         }
     }
 

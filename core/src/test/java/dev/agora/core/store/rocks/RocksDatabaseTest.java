@@ -55,7 +55,8 @@ class RocksDatabaseTest {
         RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
         try {
             assertThat(cut).doesNotExist();
-            assertThat(database.tryRead(state -> state.get(Table.BLOBS, Keys.number(9))))
+            assertThat(database.tryRead(state -> state.find(Table.BLOBS, Keys.number(9)))
+                            .orElseThrow())
                     .isPresent();
         } finally {
             database.close();

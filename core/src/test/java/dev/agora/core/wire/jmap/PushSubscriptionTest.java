@@ -193,4 +193,17 @@ final class PushSubscriptionTest {
             assertThat(made.at("/notCreated/p/type").asText()).isEqualTo("rateLimit");
         }
     }
+
+    /** Each may name another host, whose addresses the JDK keeps. */
+    @Test
+    void takesNoMoreWhenManyWereMadeAndDestroyedWithinAnHour() throws IOException {
+        String create = "{'create':{'p':{'deviceClientId':'phone','url':'" + receiver.url() + "'}}}";
+        JsonNode made = node.call("PushSubscription/set", create);
+        for (int count = 0; count < 250 && made.path("created").has("p"); count++) {
+            node.call("PushSubscription/set", "{'destroy':[" + made.at("/created/p/id") + "]}");
+            made = node.call("PushSubscription/set", create);
+        }
+
+        assertThat(made.at("/notCreated/p/type").asText()).isEqualTo("rateLimit");
+    }
 }

@@ -137,8 +137,7 @@ public final class PushMethods {
         call.createEach(object -> {
             Subscription made = subscription(call, object);
             if (!pushers.mayGreet(call.account())) {
-                throw new MethodError(
-                        "rateLimit", "too many verifications wait for their push services: try again later");
+                throw new MethodError("rateLimit", "too many subscriptions were made lately: try again in an hour");
             }
             removeRevoked(call);
             long id = SmallObjects.put(call, ObjectKind.PUSH_SUBSCRIPTION, 0, Optional.of(made.encode()));
