@@ -53,7 +53,7 @@ final class BrokerProbe {
         this.settings = settings;
     }
 
-    /** Once a broker answers as expected, returns those that clients may begin with. Without TLS that is this one alone: they would take another server's greeting for a size, and allocate it. Otherwise fails as CONFIG when a wrong server answered, else as TRANSIENT. */
+    /** The brokers that clients may begin with, once one answers as expected. Otherwise fails as CONFIG when a wrong server answered, else as TRANSIENT. */
     List<ServerAddress> requireOne() {
         boolean isAsked = !settings.security().usesTls(); // brokers log who begins without TLS where it is needed
         String expected = settings.security().usesSasl() ? SASL : PLAIN;
@@ -71,6 +71,7 @@ final class BrokerProbe {
             try {
                 String found = look(broker, isAsked);
                 if (!isAsked || found.equals(expected)) {
+                    // Without TLS, a client takes another server's greeting for a size, and allocates it.
                     return isAsked ? List.of(broker) : brokers;
                 }
                 wrong = Optional.of(wrong(broker, found));

@@ -28,13 +28,12 @@ public final class FatalFailureFilter extends TurboFilter {
         if (arguments != null && arguments.length > 0 && arguments[arguments.length - 1] instanceof Throwable last) {
             FatalFailures.endOn(last);
         }
-        // These two ask whether warnings are on, and else keep the failure to themselves. Their level still drops the
-        // warning.
-        boolean isAsked = level == Level.WARN && format == null && failure == null;
-        return isAsked
-                        && (logger.getName().startsWith("io.netty")
-                                || logger.getName().startsWith("org.apache.ratis"))
-                ? FilterReply.ACCEPT
-                : FilterReply.NEUTRAL;
+        boolean isOnlyAsked = level == Level.WARN && format == null && failure == null;
+        return isOnlyAsked && asksFirst(logger.getName()) ? FilterReply.ACCEPT : FilterReply.NEUTRAL;
+    }
+
+    /** These libraries keep a failure to themselves unless they hear that warnings are on. Their level still drops the warning. */
+    private static boolean asksFirst(String logger) {
+        return logger.startsWith("io.netty") || logger.startsWith("org.apache.ratis");
     }
 }

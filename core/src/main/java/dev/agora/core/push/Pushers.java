@@ -74,7 +74,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     private final Parts parts;
     private final Lane lane = new Lane("push");
     private final Places places = new Places(POSTS_AT_ONCE);
-    /** How many first messages of each account count; for all threads. */
+    /** How many greetings of each account are under way or have ended lately; for all threads. */
     private final Map<AccountId, Integer> greetings = new ConcurrentHashMap<>();
     /** What changed and was not looked at yet; filled by the applying thread. */
     private final Map<AccountId, Set<ChangeType>> news = new ConcurrentHashMap<>();

@@ -155,8 +155,8 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
             return new RpcChannel(
                     address, ClusterAuthority.serverName(node), now, inactivity, () -> disconnected(node));
         });
-        moved.forEach(
-                RpcChannel::close); // Outside the map's lock: its calls fail here, and their callers may call again.
+        // Outside the map's lock: its calls fail here, and their callers may call again.
+        moved.forEach(RpcChannel::close);
         return channel;
     }
 

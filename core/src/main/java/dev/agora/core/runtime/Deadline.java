@@ -41,7 +41,7 @@ public final class Deadline {
             try {
                 outcome.complete(exchange.run());
             } catch (IOException | RuntimeException | Error failed) {
-                outcome.completeExceptionally(new CompletionException(failed)); // Else join throws a cancellation bare.
+                outcome.completeExceptionally(new CompletionException(failed)); // Else join wraps no cancellation.
             }
         });
         boolean isLate = !endsWithin(limit, thread);
