@@ -6,7 +6,7 @@ use std::pin::Pin;
 use std::sync::{Mutex, PoisonError};
 use std::task::{Context, Poll};
 
-use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
+use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt, ReadBuf};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsStream;
 
@@ -24,6 +24,12 @@ impl ExclusiveStream {
 
     pub(crate) fn turn(&self) -> Turn<'_> {
         Turn(self)
+    }
+
+    /// Writes all bytes, and waits until rustls has given them to the socket.
+    pub(crate) async fn send(&self, bytes: &[u8]) -> io::Result<()> {
+        self.turn().write_all(bytes).await?;
+        self.turn().flush().await
     }
 
     /// Ends the writing side of the TCP stream below.
