@@ -9,6 +9,7 @@ import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.store.command.Body;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -51,7 +52,9 @@ public final class Spool implements AutoCloseable {
     private byte[] buffer = new byte[0];
     private int used;
     private long flushed;
+    /** The first bytes, once they have left the buffer: a few, or all of the first piece when the file did not take it. */
     private byte[] head = new byte[0];
+
     private String trace = "";
     private boolean isSubmitted;
     private @Nullable Path file;
@@ -186,11 +189,20 @@ public final class Spool implements AutoCloseable {
         return small.isPresent() ? MessageBytes.of(small.get()) : Bodies.mapped(file());
     }
 
-    /** The header, as far as it lies within the first 64 KiB and can be read. Nothing may be added afterwards. */
+    /** The header, as far as it lies within the first 64 KiB and can be read; also of a message that found no room. */
     public HeaderBlock header() {
-        try (Spool beginning = new Spool(names)) {
-            copy(0, Math.min(MOST_HEADER, octets()), beginning);
-            return HeaderBlock.of(MessageBytes.of(beginning.bytes().orElseGet(() -> new byte[0])));
+        return HeaderBlock.of(MessageBytes.of(flushed == 0 ? Arrays.copyOf(buffer, used) : firstPiece()));
+    }
+
+    private byte[] firstPiece() {
+        if (head.length > HEAD_BYTES || file == null) {
+            return head;
+        }
+        try (InputStream open = Files.newInputStream(file)) {
+            return open.readNBytes(MOST_HEADER);
+        } catch (IOException failed) {
+            log.debug("the header in {} cannot be read again", file, failed);
+            return head;
         }
     }
 
@@ -246,7 +258,7 @@ public final class Spool implements AutoCloseable {
     }
 
     private void makeRoom() {
-        if (buffer.length < Body.MOST_INLINE_BYTES) {
+        if (buffer.length < (failure == null ? Body.MOST_INLINE_BYTES : FIRST_ROOM)) {
             buffer = Arrays.copyOf(buffer, Math.clamp(2L * buffer.length, FIRST_ROOM, Body.MOST_INLINE_BYTES));
         } else {
             flush();
@@ -275,6 +287,10 @@ public final class Spool implements AutoCloseable {
             }
         } catch (IOException failed) {
             failure = "the message cannot be kept: " + failed;
+            if (flushed == bytes.limit()) {
+                head = Arrays.copyOf(buffer, bytes.limit());
+                buffer = new byte[FIRST_ROOM];
+            }
             if (failures.next() > 0) {
                 log.warn(
                         "a message on its way in cannot be kept: {}; check free space and permissions",

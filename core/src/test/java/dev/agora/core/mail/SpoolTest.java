@@ -9,6 +9,7 @@ import dev.agora.core.store.command.Body;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -96,6 +97,18 @@ class SpoolTest {
 
             assertThat(spool.octets()).isEqualTo(bytes.length);
             assertThat(spool.failure()).isPresent();
+        }
+    }
+
+    @Test
+    void knowsTheHeaderOfAMessageThatFoundNoRoom() {
+        try (Spool spool = new Spool(() -> directory.resolve("absent").resolve("file"))) {
+            byte[] bytes =
+                    ("Subject: moved\r\nX-TUID: abc\r\n\r\n" + "x".repeat(200_000)).getBytes(StandardCharsets.US_ASCII);
+            spool.write(ByteBuffer.wrap(bytes), bytes.length);
+
+            assertThat(spool.failure()).isPresent();
+            assertThat(spool.header().value("X-TUID")).contains("abc");
         }
     }
 

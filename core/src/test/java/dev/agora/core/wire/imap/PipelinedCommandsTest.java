@@ -167,6 +167,19 @@ final class PipelinedCommandsTest extends OneImapNode {
         assertThat(socket.getInputStream().read()).isNegative();
     }
 
+    @Test
+    void refusesAProgramThatNamesItselfAndPassesOnWhatMbsyncOnceUploaded() throws IOException {
+        ask(socket, "i ID (\"name\" \"Thunderbird\")", "completed\r\n");
+        node.log.before(Command.Append.class, () -> {
+            node.log.hasMajority = false;
+            node.log.isolation = Optional.of("no majority is in sight");
+        });
+
+        send(socket, append("c", "INBOX", "Subject: moved\r\nX-TUID: hQ1bUq0Zr3aF\r\n\r\nx"));
+
+        assertThat(readUntil(socket, "\r\n")).startsWith("c NO [UNAVAILABLE]");
+    }
+
     /** Sends commands, and returns their tagged replies. */
     private List<String> tagged(String commands) throws IOException {
         return ask(socket, commands + "z NAMESPACE", "z OK NAMESPACE completed\r\n")

@@ -85,8 +85,12 @@ public sealed interface ImapCommand {
         }
     }
 
-    /** ID (RFC 2971); what the client says of itself is not kept. */
-    record Id(String tag) implements OfAnybody {}
+    /**
+     * ID (RFC 2971); what the client says of itself is not kept.
+     *
+     * @param hasName whether it names a program, which a proxy's does not
+     */
+    record Id(String tag, boolean hasName) implements OfAnybody {}
 
     /** NAMESPACE. */
     record Namespace(String tag) implements OfAccount {}

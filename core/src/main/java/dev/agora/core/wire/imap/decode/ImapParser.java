@@ -2,12 +2,14 @@ package dev.agora.core.wire.imap.decode;
 
 import dev.agora.core.mail.FlagChange;
 import dev.agora.core.model.FlagMode;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.MessageSet;
 import dev.agora.core.wire.imap.command.Octets;
 import dev.agora.core.wire.imap.decode.ParseResult.ParseFailure;
 import dev.agora.core.wire.imap.decode.ParseResult.ParseRefusal;
 import dev.agora.core.wire.imap.decode.ParseResult.Parsed;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -165,16 +167,21 @@ public final class ImapParser {
     private ImapCommand id() throws BadSyntax {
         if (tokens.peek() != '(') {
             tokens.expectWord("NIL", "ID takes a list or NIL");
-        } else if (tokens.list(this::idField).size() > MOST_ID_FIELDS) {
+            return new ImapCommand.Id(tag, false);
+        }
+        List<String> fields = tokens.list(this::idField);
+        if (fields.size() > MOST_ID_FIELDS) {
             throw new BadSyntax("ID takes at most " + MOST_ID_FIELDS + " fields");
         }
-        return new ImapCommand.Id(tag);
+        return new ImapCommand.Id(tag, fields.contains("name"));
     }
 
-    private byte[] idField() throws BadSyntax {
-        tokens.string();
+    /** Passes over a field, and returns its name in lower case. */
+    private String idField() throws BadSyntax {
+        String name = LinearText.lower(new String(tokens.string(), StandardCharsets.ISO_8859_1));
         tokens.space();
-        return tokens.astring();
+        tokens.astring();
+        return name;
     }
 
     private ImapCommand rename() throws BadSyntax {

@@ -50,7 +50,8 @@ public final class Client {
     private int badCommands;
     private boolean isToldOld;
 
-    private boolean isMbsync;
+    private boolean isNamed;
+    private boolean hasSentTuid;
 
     /** Whether this node has caught up with the cluster since the present commands came. */
     private boolean isConfirmed;
@@ -114,9 +115,14 @@ public final class Client {
         connection.close();
     }
 
-    /** Notes whether the client is mbsync, which gives each message that it appends this field. */
+    /** Notes whether the client names itself, which mbsync never does. */
+    void recognize(ImapCommand.Id id) {
+        isNamed |= id.hasName();
+    }
+
+    /** Notes whether the client may be mbsync, which gives each message that it appends this field. Other programs pass it on. */
     void recognize(ImapCommand.Append append) {
-        isMbsync = isMbsync
+        hasSentTuid = hasSentTuid
                 || append.messages()
                         .getFirst()
                         .octets()
@@ -127,7 +133,7 @@ public final class Client {
 
     /** Refuses a command for now. After a NO, mbsync would never send that message again, and still delete the one it was moved from (ADR 109). */
     private void unavailable(String tag, String reason) {
-        if (isMbsync) {
+        if (hasSentTuid && !isNamed) {
             bye("[UNAVAILABLE] " + reason);
         } else {
             out.tagged(tag, "NO [UNAVAILABLE] " + reason);

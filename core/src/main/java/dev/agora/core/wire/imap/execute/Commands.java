@@ -181,6 +181,7 @@ public final class Commands {
                 client.connection.close();
             }
             case ImapCommand.Id id -> {
+                client.recognize(id);
                 client.out.untagged("ID (\"name\" \"Agora\")");
                 client.ok(id.tag(), "ID");
             }

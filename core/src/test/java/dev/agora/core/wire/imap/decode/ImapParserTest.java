@@ -92,7 +92,7 @@ class ImapParserTest {
     /** RFC 2971 §4: a value is an nstring, and so has no charset. */
     @Test
     void takesAnIdWhoseValueIsNotUtf8() {
-        assertThat(command("ID (\"os\" {4+}\r\nBüro)")).isEqualTo(new ImapCommand.Id("a"));
+        assertThat(command("ID (\"os\" {4+}\r\nBüro)")).isEqualTo(new ImapCommand.Id("a", false));
     }
 
     @Test
@@ -106,8 +106,8 @@ class ImapParserTest {
                 .isEqualTo(new ImapCommand.Authenticate("a", "PLAIN", Optional.empty()));
         assertThat(command("ENABLE condstore IMAP4rev2"))
                 .isEqualTo(new ImapCommand.Enable("a", List.of("CONDSTORE", "IMAP4REV2")));
-        assertThat(command("ID NIL")).isEqualTo(new ImapCommand.Id("a"));
-        assertThat(command("ID (\"Name\" \"x\" \"os\" NIL)")).isEqualTo(new ImapCommand.Id("a"));
+        assertThat(command("ID NIL")).isEqualTo(new ImapCommand.Id("a", false));
+        assertThat(command("ID (\"Name\" \"x\" \"os\" NIL)")).isEqualTo(new ImapCommand.Id("a", true));
     }
 
     @Test
