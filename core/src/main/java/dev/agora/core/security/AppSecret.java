@@ -48,10 +48,15 @@ public final class AppSecret {
         return sha256(letters(password));
     }
 
+    /** Whether a text is as long as an app password. */
+    static boolean hasForm(String password) {
+        return letters(password).length() == LETTERS;
+    }
+
     /** The credential of {@code password}, when it is an app password of the account. */
     static Optional<String> credential(MailReads reads, AccountId account, String password) {
         return Optional.of(password)
-                .filter(text -> letters(text).length() == LETTERS)
+                .filter(AppSecret::hasForm)
                 .map(text -> credential(hash(text)))
                 .filter(credential -> holds(reads, account, credential));
     }

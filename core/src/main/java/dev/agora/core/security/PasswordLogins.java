@@ -7,6 +7,7 @@ import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.write.OperationWriter;
@@ -152,13 +153,14 @@ public final class PasswordLogins implements Authenticator {
             boolean mayGuess,
             BiConsumer<String, AccountId> remember) {
         boolean isNewest = freshness == Freshness.NEWEST;
+        boolean isAwaited = isAwaited(name, AppSecret.hasForm(password));
         Optional<Candidate> usable = candidate(name, password);
         // Without an account the same work is done, so that the time does not tell.
         String hash = usable.map(Candidate::hash).orElse(decoy);
         // A client that opens several connections at once, or comes back, waits for one computation.
         String login = cacheKey(name, password, hash);
         if (refused.getIfPresent(login) != null) {
-            return isNewest ? denied(name, true) : unconfirmed();
+            return isNewest ? denied(isAwaited, true) : unconfirmed();
         }
 
         Optional<Boolean> fits = usable.filter(Candidate::isAppPassword).isPresent()
@@ -175,7 +177,7 @@ public final class PasswordLogins implements Authenticator {
         if (usable.isEmpty() || !fits.get()) {
             boolean isRepeat = refused.asMap().putIfAbsent(login, true) != null; // Of a connection beside this one.
             history.denied(client, name);
-            return isNewest ? denied(name, isRepeat) : unconfirmed();
+            return isNewest ? denied(isAwaited, isRepeat) : unconfirmed();
         }
         remember.accept(login, usable.get().login.account());
         if (!usable.get().isAppPassword) { // Whoever finds a phone must not be trusted to know the main password.
@@ -184,13 +186,21 @@ public final class PasswordLogins implements Authenticator {
         return usable.get().login;
     }
 
-    /** Devices go on logging in while their accounts wait for a restore or an import. That must cost them neither their password nor their address. */
-    LoginOutcome denied(String name, boolean isRepeat) {
+    /**
+     * Whether a restore or an import may still bring the account, or its app passwords, which come after it. To be asked before the account is read: it may
+     * come while a password is hashed.
+     */
+    boolean isAwaited(String name, boolean mayBeAppPassword) {
         return store.read(reads -> (isImportDue.getAsBoolean() || reads.isRestoring())
-                        && reads.account(LinearText.lower(name)).isEmpty()
+                && (mayBeAppPassword || reads.account(LinearText.lower(name)).isEmpty()));
+    }
+
+    /** Devices go on logging in while their accounts are awaited. That must cost them neither their password nor their address. */
+    LoginOutcome denied(boolean isAwaited, boolean isRepeat) {
+        return isAwaited
                 ? new LoginOutcome.Unavailable(
                         "accounts are being restored, and this one may not be back yet: try again later")
-                : new LoginOutcome.Denied(isRepeat || !reads.hasAccounts()));
+                : new LoginOutcome.Denied(isRepeat || !store.read(MailReads::hasAccounts));
     }
 
     /** Waits, as long as a login may, until this node shows what the cluster had acknowledged. */

@@ -32,6 +32,7 @@ public record StoredScram(PasswordLogins logins, Supplier<ClusterKey> key) imple
         if (!logins.mayAccept(freshness, proof.name())) {
             return new Verdict(logins.unconfirmed(), "");
         }
+        boolean isAwaited = logins.isAwaited(proof.name(), false);
         Optional<StoredAccount> account = logins.usable(proof.name());
         Optional<ScramVerifier> verifier = verifier(account);
         if (verifier.filter(known -> !known.salting().equals(proof.salting())).isPresent()) {
@@ -41,7 +42,7 @@ public record StoredScram(PasswordLogins logins, Supplier<ClusterKey> key) imple
                 .map(known ->
                         new Verdict(PasswordLogins.accepted(account.orElseThrow()), known.sign(proof.authMessage())))
                 .orElseGet(() -> new Verdict(
-                        freshness == Freshness.NEWEST ? logins.denied(proof.name(), false) : logins.unconfirmed(), ""));
+                        freshness == Freshness.NEWEST ? logins.denied(isAwaited, false) : logins.unconfirmed(), ""));
     }
 
     private static Optional<ScramVerifier> verifier(Optional<StoredAccount> account) {

@@ -238,6 +238,17 @@ final class AppPasswordsTest {
     }
 
     @Test
+    void callsNoneWrongThatAnImportMayStillBring() {
+        logins = new PasswordLogins(
+                node.store, node.writer, RandomSource.secure(), PasswordLogins.Policy.STANDARD, () -> true);
+
+        assertThat(logins.verify(ANN, AppSecret.generate(RandomSource.seeded(1))))
+                .isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(logins.verify(ANN, "not " + MAIN)).isInstanceOf(LoginOutcome.Denied.class);
+        assertThat(accepted(phone).account()).isEqualTo(ann);
+    }
+
+    @Test
     void waitsForTheLogFormatThatKnowsIt() {
         List<ObjectChange> removal = List.of(new ObjectChange(2, Optional.empty()));
 
