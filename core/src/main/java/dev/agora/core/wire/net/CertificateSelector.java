@@ -30,6 +30,7 @@ final class CertificateSelector extends AbstractSniHandler<SslContext> {
 
     private final TlsContextSource tls;
     private boolean wantsProof;
+    private boolean awaitsProof;
 
     CertificateSelector(TlsContextSource tls) {
         super(MOST_OCTETS, LONGEST_MILLIS);
@@ -48,6 +49,7 @@ final class CertificateSelector extends AbstractSniHandler<SslContext> {
         if (host == null) {
             choose(choice, tls.current());
         } else if (wantsProof) {
+            awaitsProof = true;
             tls.proofOf(host).whenComplete((proof, failure) -> {
                 if (failure != null) {
                     log.debug("no proof can be made for {}", host, failure);
@@ -58,6 +60,16 @@ final class CertificateSelector extends AbstractSniHandler<SslContext> {
             choose(choice, tls.forHost(host));
         }
         return choice;
+    }
+
+    /** Netty's decoder would ask for more, and keep all that the client sends while its proof is looked up. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) throws Exception {
+        if (awaitsProof) {
+            context.fireChannelReadComplete();
+        } else {
+            super.channelReadComplete(context);
+        }
     }
 
     private static void choose(Promise<SslContext> choice, Optional<SslContext> chosen) {

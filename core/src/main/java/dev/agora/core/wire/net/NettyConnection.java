@@ -410,6 +410,9 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
         @Override
         public void channelReadComplete(ChannelHandlerContext context) {
+            if (outbox.isFlooded()) {
+                cutBelowTls();
+            }
             if (arrived.isEmpty() && underWay > 0) {
                 return;
             }

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Outbox {
     private static final int PIECE_BYTES = 64 * 1024;
+    private static final int FLOOD_BYTES = 16 * PIECE_BYTES;
     private static final Duration HURRY = Duration.ofSeconds(1);
 
     /** The memory is the process's, so all servers count here. */
@@ -33,6 +34,11 @@ final class Outbox {
     /** Whether a sender may go on without waiting for the client. */
     boolean hasRoom() {
         return channel.isWritable() && OF_PROCESS.get() <= limits.unreadBytes() / 2;
+    }
+
+    /** Whether far more waits than a sender puts here. The JDK's TLS answers each {@code KeyUpdate} (RFC 8446 §4.6.3), also to a client that reads nothing. Safe for all threads. */
+    boolean isFlooded() {
+        return channel.isOpen() && channel.bytesBeforeWritable() - limits.outboxBytes() > FLOOD_BYTES;
     }
 
     /** How many pieces have left so far. */

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -31,8 +32,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -142,6 +148,48 @@ final class ConnectionFailureTest {
             mayGreet.complete(null);
             assertThat(taken).isLessThan(30 << 20);
         }
+    }
+
+    @Test
+    void readsNothingWhileAProofIsLookedUp() throws Exception {
+        CompletableFuture<Void> isAsked = new CompletableFuture<>();
+        TlsContextSource slow = new TlsContextSource() {
+            @Override
+            public Optional<SslContext> current() {
+                return TestTls.server().current();
+            }
+
+            @Override
+            public CompletionStage<Optional<SslContext>> proofOf(String host) {
+                isAsked.complete(null);
+                return new CompletableFuture<>();
+            }
+        };
+        try (TcpServer server = start(slow, Echo::new);
+                Socket plain = connect(server)) {
+            plain.getOutputStream().write(greetingOfAcme());
+            isAsked.join();
+            AtomicInteger megabytes = new AtomicInteger();
+            var _ = ForkJoinPool.commonPool().submit(() -> {
+                while (megabytes.incrementAndGet() < 100) {
+                    plain.getOutputStream().write(new byte[1 << 20]);
+                }
+                return null;
+            });
+
+            await().during(Duration.ofSeconds(2)).until(() -> megabytes.get() < 30);
+        }
+    }
+
+    private static byte[] greetingOfAcme() throws Exception {
+        SSLEngine client = SSLContext.getDefault().createSSLEngine("acme.example.org", 443);
+        client.setUseClientMode(true);
+        SSLParameters parameters = client.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"acme-tls/1"});
+        client.setSSLParameters(parameters);
+        ByteBuffer greeting = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
+        client.wrap(ByteBuffer.allocate(0), greeting);
+        return Arrays.copyOf(greeting.array(), greeting.position());
     }
 
     /** A socket that goes on when its TLS says that it sends no more. */
