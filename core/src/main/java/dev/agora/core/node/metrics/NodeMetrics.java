@@ -6,7 +6,7 @@ import dev.agora.core.runtime.Lane;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -25,7 +25,7 @@ public final class NodeMetrics implements AutoCloseable {
 
     private final MeterSources sources;
     private final Lane lane = new Lane("metrics");
-    private List<Supplier<MeterRegistry>> collectors = List.of();
+    private Supplier<Optional<MeterRegistry>> outlet = Optional::empty;
     private @Nullable Meters meters;
 
     private NodeMetrics(MeterSources sources) {
@@ -41,7 +41,7 @@ public final class NodeMetrics implements AutoCloseable {
 
     /** Posts all metrics to an OpenTelemetry collector regularly, from soon on; to be called before anybody reads them. */
     public void push(URI collector, NodeId node, LocalTask task) {
-        lane.execute(() -> collectors = List.of(() -> OtlpOutlet.open(collector, node, task::run)));
+        lane.execute(() -> outlet = () -> OtlpOutlet.open(collector, node, task::run));
         var _ = lane.after(PUSH_DELAY, this::made);
     }
 
@@ -58,7 +58,7 @@ public final class NodeMetrics implements AutoCloseable {
     private Meters made() {
         Meters present = meters;
         if (present == null) {
-            present = new Meters(sources, collectors.stream().map(Supplier::get).toList());
+            present = new Meters(sources, outlet.get().stream().toList());
             meters = present;
         }
         return present;

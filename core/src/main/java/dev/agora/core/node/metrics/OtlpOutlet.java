@@ -14,6 +14,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -42,12 +43,24 @@ final class OtlpOutlet implements OtlpMetricsSender {
         this.runs = runs;
     }
 
-    /** A registry that posts what it holds, until it is closed. {@code runs} is given each post to carry out and record. */
-    static MeterRegistry open(URI collector, NodeId node, Consumer<Supplier<Outcome>> runs) {
-        return OtlpMeterRegistry.builder(new Config(address(collector), node))
-                .threadFactory(Thread.ofPlatform().daemon().name("metrics-push").factory())
-                .metricsSender(new OtlpOutlet(runs))
-                .build();
+    /**
+     * A registry that posts what it holds, until it is closed. {@code runs} is given each post to carry out and record. Empty when the environment cannot be
+     * understood, which counts as a failed run.
+     */
+    static Optional<MeterRegistry> open(URI collector, NodeId node, Consumer<Supplier<Outcome>> runs) {
+        try {
+            return Optional.of(OtlpMeterRegistry.builder(new Config(address(collector), node))
+                    .threadFactory(
+                            Thread.ofPlatform().daemon().name("metrics-push").factory())
+                    .metricsSender(new OtlpOutlet(runs))
+                    .build());
+        } catch (RuntimeException refused) {
+            String words = "no metrics are posted, for a variable OTEL_* is not understood: " + firstLine(refused)
+                    + "; mend or unset it, and start the node again. OTEL_METRIC_EXPORT_INTERVAL counts milliseconds";
+            log.warn("{}", words);
+            runs.accept(() -> new Outcome(true, words));
+            return Optional.empty();
+        }
     }
 
     /** Collectors listen at this path; whoever names the host alone means it. */

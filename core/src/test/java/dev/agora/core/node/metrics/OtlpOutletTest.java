@@ -87,6 +87,7 @@ class OtlpOutletTest {
     }
 
     private MeterRegistry open(URI address) {
-        return OtlpOutlet.open(address, SampleNode.SELF, post -> outcomes.add(post.get()));
+        return OtlpOutlet.open(address, SampleNode.SELF, post -> outcomes.add(post.get()))
+                .orElseThrow();
     }
 }
