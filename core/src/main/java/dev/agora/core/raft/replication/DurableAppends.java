@@ -30,10 +30,14 @@ final class DurableAppends {
             CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final long maxPauses;
-    private final Queue<Truncation> truncations = new ConcurrentLinkedQueue<>();
+    private final Queue<Unanswered> unanswered = new ConcurrentLinkedQueue<>();
 
-    /** A request that replaces entries and is not answered yet. Meanwhile the log's flush index may still count the old ones. */
-    private record Truncation(RaftLog log, long lastIndex) {}
+    /** A request that Ratis works on. While one replaces entries, the log's flush index may still count the old ones. */
+    private record Unanswered(
+            RaftServer.Division division,
+            long lastIndex,
+            boolean isTruncating,
+            CompletableFuture<AppendEntriesReplyProto> answer) {}
 
     DurableAppends(RaftServer server) {
         this.maxPauses =
@@ -46,16 +50,25 @@ final class DurableAppends {
             throws IOException {
         RaftLog log = division.getRaftLog();
         List<LogEntryProto> entries = request.getEntriesList();
-        CompletableFuture<AppendEntriesReplyProto> answer;
-        if (entries.stream().anyMatch(entry -> replaces(entry, log))) {
-            Truncation truncation = new Truncation(log, entries.getLast().getIndex());
-            truncations.add(truncation);
-            answer = FollowerRules.append(division, withSafeCommit(division, request))
-                    .whenComplete((reply, failure) -> truncations.remove(truncation));
-        } else {
-            answer = FollowerRules.append(division, withSafeCommit(division, request));
+        Unanswered one = new Unanswered(
+                division,
+                entries.getLast().getIndex(),
+                entries.stream().anyMatch(entry -> replaces(entry, log)),
+                new CompletableFuture<>());
+        unanswered.add(one);
+        try {
+            var _ = FollowerRules.append(division, withSafeCommit(division, request))
+                    .whenComplete((reply, failure) -> {
+                        unanswered.remove(one);
+                        var _ = failure == null
+                                ? one.answer().complete(reply)
+                                : one.answer().completeExceptionally(failure);
+                    });
+        } catch (IOException | RuntimeException refused) {
+            unanswered.remove(one);
+            throw refused;
         }
-        return answer.thenCompose(reply -> onceOnDisk(reply, division, maxPauses));
+        return one.answer().thenCompose(reply -> onceOnDisk(reply, division, maxPauses));
     }
 
     /**
@@ -109,10 +122,28 @@ final class DurableAppends {
                 || (division.getStateMachine() instanceof LogFailure log && log.hasLogFailed());
     }
 
-    /** Ratis never answers a request whose log was closed, or whose entries a snapshot has overtaken. */
     private boolean isTruncating() {
-        truncations.removeIf(
-                one -> !one.log().isOpened() || one.lastIndex() <= one.log().getSnapshotIndex());
-        return !truncations.isEmpty();
+        return unanswered.stream()
+                .anyMatch(one -> one.isTruncating() && !hasEnded(one.division()) && !isOvertaken(one));
+    }
+
+    private static boolean isOvertaken(Unanswered one) {
+        return one.lastIndex() <= one.division().getRaftLog().getSnapshotIndex();
+    }
+
+    /**
+     * Fails the requests that Ratis will never answer, for their log has ended or a snapshot has overtaken them. All later replies of their stream would wait
+     * behind them. To be called for each heartbeat.
+     */
+    void failAbandoned() {
+        for (Unanswered one : unanswered) {
+            if ((hasEnded(one.division()) || isOvertaken(one)) && unanswered.remove(one)) {
+                one.answer()
+                        .completeExceptionally(
+                                new IOException(
+                                        "entry " + one.lastIndex()
+                                                + " may not be on disk; the log of this node has ended, or a snapshot has taken its place"));
+            }
+        }
     }
 }

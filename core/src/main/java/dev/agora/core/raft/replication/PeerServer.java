@@ -46,6 +46,7 @@ record PeerServer(RaftServer server, ApplyBacklog backlog, DurableAppends append
         if (method.getName().equals("appendEntriesAsync") && first instanceof AppendEntriesRequestProto request) {
             RaftServer.Division division = division(request.getServerRequest());
             if (request.getEntriesCount() == 0) {
+                appends.failAbandoned();
                 return server.appendEntriesAsync(FollowerRules.heartbeat(appends.withSafeCommit(division, request)));
             }
             backlog.admit(request, division);

@@ -210,6 +210,32 @@ class DurableAppendsTest {
         assertThat(log.getLastCommittedIndex()).isOne();
     }
 
+    /** Else all later replies of its stream would wait behind it. */
+    @Test
+    void aHeartbeatFailsARequestThatAFailedLogWillNeverAnswer() throws IOException {
+        disk.stall();
+        var abandoned = durable.appendEntriesAsync(entry(1, 1));
+        var heartbeat = entry(1, 1).toBuilder().clearEntries().build();
+        assertThat(durable.appendEntriesAsync(heartbeat)).succeedsWithin(LONG);
+        assertThat(abandoned).isNotDone();
+
+        disk.hasLogFailed = true;
+        var _ = durable.appendEntriesAsync(heartbeat);
+
+        assertThat(abandoned).isCompletedExceptionally();
+    }
+
+    @Test
+    void aTruncationThatRatisRefusesHoldsNoLaterEntryBack() throws IOException {
+        assertConfirms(durable.appendEntriesAsync(entry(1, 1)), 1);
+        AppendEntriesRequestProto unsound =
+                entry(2, 1).toBuilder().setLeaderTerm(1).build();
+
+        assertThat(durable.appendEntriesAsync(unsound)).failsWithin(LONG);
+
+        assertConfirms(durable.appendEntriesAsync(entry(2, 1)), 1);
+    }
+
     @Test
     void aSnapshotWaitsUntilItsLastEntryIsOnDisk() throws IOException {
         RaftServer.Division division = ratis.getDivision(GROUP);
