@@ -244,6 +244,10 @@ public final class AcmeRenewal implements Task.Work {
                     throw unreachable;
                 } catch (AcmeException
                         | AcmeProtocolException forgotten) { // Also a bare 404, which says nothing of a problem.
+                    if (AcmeServer.isBusy(forgotten)) {
+                        isSecondTry = state.setback().isPresent();
+                        throw forgotten;
+                    }
                     log.debug("order {} is begun anew: {}", begun.get().url(), forgotten.getMessage());
                 }
             }
@@ -261,6 +265,9 @@ public final class AcmeRenewal implements Task.Work {
                 try {
                     return builder(login).replaces(replaced.get().own()).create();
                 } catch (AcmeServerException refused) {
+                    if (AcmeServer.isBusy(refused)) {
+                        throw refused;
+                    }
                     log.info("the order is made without a word on the certificate before: {}", refused.getMessage());
                 }
             }

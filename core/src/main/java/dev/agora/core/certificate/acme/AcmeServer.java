@@ -43,6 +43,7 @@ import org.shredzone.acme4j.provider.GenericAcmeProvider;
 /** The ACME server of the settings. Blocks; for one run of the task. */
 final class AcmeServer implements AutoCloseable {
     private static final Duration LONGEST_REQUEST = Duration.ofMinutes(2);
+    private static final URI SERVER_INTERNAL = URI.create("urn:ietf:params:acme:error:serverInternal");
 
     private final AcmeConfig settings;
     private final Duration longestRequest;
@@ -171,6 +172,13 @@ final class AcmeServer implements AutoCloseable {
         } catch (AcmeException | IOException | RuntimeException failed) {
             throw failure(failed);
         }
+    }
+
+    /** Whether the server refuses for now, which says nothing about what it was asked (RFC 8555 §6.7). */
+    static boolean isBusy(Exception failed) {
+        return failed instanceof AcmeRateLimitedException
+                || (failed instanceof AcmeServerException refused
+                        && refused.getType().equals(SERVER_INTERNAL));
     }
 
     /** Says what an error of the library means. */

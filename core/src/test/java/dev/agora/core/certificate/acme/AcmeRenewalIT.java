@@ -26,7 +26,9 @@ import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.PemTlsContext;
 import dev.agora.core.wire.net.TlsContextSource;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orders at a real ACME server, Debian's pebble, which looks at real ports. */
 class AcmeRenewalIT {
@@ -148,6 +151,30 @@ class AcmeRenewalIT {
 
         assertThat(certificate().names()).containsExactly("example.org");
         assertThat(memory.read().account().orElseThrow().pem()).isNotEqualTo(account.pem());
+    }
+
+    /** The server may have issued that order's certificate, and counts it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"rateLimited", "serverInternal"})
+    void keepsAnOrderAboutWhichTheServerCannotTellForNow(String problem) throws Exception {
+        var busy = com.sun.net.httpserver.HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        busy.createContext("/", exchange -> {
+            exchange.getResponseHeaders().set("Content-Type", "application/problem+json");
+            exchange.sendResponseHeaders(503, 0);
+            String body = "{\"type\":\"urn:ietf:params:acme:error:" + problem + "\",\"detail\":\"come back later\"}";
+            exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        busy.start();
+        open.add(() -> busy.stop(0));
+        String url = "http://127.0.0.1:" + busy.getAddress().getPort() + "/order";
+        var order = new AcmeState.OpenOrder(pebble.directory(), url, List.of("example.org"), AcmeKey.create());
+        node.write(memory.store(AcmeState.NONE.withOrder(order)));
+
+        assertThatThrownBy(() -> run(Challenge.HTTP_01, UnaryOperator.identity(), "example.org"))
+                .hasMessageContaining("come back later");
+
+        assertThat(memory.read().order().orElseThrow().url()).isEqualTo(url);
     }
 
     @Test
