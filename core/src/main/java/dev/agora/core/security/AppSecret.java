@@ -22,6 +22,7 @@ public final class AppSecret {
 
     private static final int LETTERS = 24;
     private static final int GROUP = 4;
+    private static final Pattern FORM = Pattern.compile("[" + ALPHABET + "]{" + LETTERS + "}");
     private static final Pattern SEPARATORS = Pattern.compile("[- ]");
     /** The credential of a main password is hexadecimal, so it never begins so. */
     private static final String CREDENTIAL_PREFIX = "app-";
@@ -48,9 +49,9 @@ public final class AppSecret {
         return sha256(letters(password));
     }
 
-    /** Whether a text is as long as an app password. */
+    /** Whether a text could be an app password, by its length and its letters. */
     static boolean hasForm(String password) {
-        return letters(password).length() == LETTERS;
+        return FORM.matcher(letters(password)).matches();
     }
 
     /** The credential of {@code password}, when it is an app password of the account. */

@@ -244,6 +244,7 @@ final class AppPasswordsTest {
 
         assertThat(logins.verify(ANN, AppSecret.generate(RandomSource.seeded(1))))
                 .isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(logins.verify(ANN, "abcd-efgh-ijkm-nopq-rstu-vwx4")).isInstanceOf(LoginOutcome.Denied.class);
         assertThat(logins.verify(ANN, "not " + MAIN)).isInstanceOf(LoginOutcome.Denied.class);
         assertThat(accepted(phone).account()).isEqualTo(ann);
     }
