@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -84,6 +85,30 @@ class OtlpOutletTest {
             assertThat(outcome.isFailed()).isTrue();
             assertThat(outcome.words()).contains("403", "metrics.otlp-url").doesNotContain("secret");
         });
+    }
+
+    @Test
+    void tellsOfAVariableThatIsNotUnderstood() throws IOException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        ProcessBuilder node = new ProcessBuilder(java, Opening.class.getName()).redirectErrorStream(true);
+        node.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        node.environment().put("OTEL_METRIC_EXPORT_INTERVAL", "30s");
+
+        assertThat(node.start().getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("failed: no metrics are posted", "\"30s\"", "counts milliseconds");
+    }
+
+    /** A process of its own, for no other has another environment. */
+    static final class Opening {
+        private Opening() {}
+
+        static void main() {
+            var _ = OtlpOutlet.open(URI.create("http://127.0.0.1:1"), SampleNode.SELF, post -> {
+                Outcome outcome = post.get();
+                IO.println((outcome.isFailed() ? "failed: " : "done: ") + outcome.words());
+            });
+        }
     }
 
     private MeterRegistry open(URI address) {

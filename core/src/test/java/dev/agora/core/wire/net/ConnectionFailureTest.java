@@ -2,6 +2,7 @@ package dev.agora.core.wire.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -88,18 +89,13 @@ final class ConnectionFailureTest {
         assertThat(reports()).isEmpty();
     }
 
-    /** The JDK's TLS serves where BoringSSL does not load. */
     @Test
     void logsNothingOfWhatAClientHasSentInClear() throws IOException {
-        TlsMaterial made = SelfSigned.certificate(List.of("mail.example"), WallClock.system(), RandomSource.secure());
-        SslContext jdks = SslContextBuilder.forServer(stream(made.chainPem()), stream(made.privateKeyPem()))
-                .sslProvider(SslProvider.JDK)
-                .build();
         byte[] login = "a LOGIN ann sesame\r\n".getBytes(StandardCharsets.US_ASCII);
         Logger logger = (Logger) LoggerFactory.getLogger(NettyConnection.class);
         logger.setLevel(Level.DEBUG);
         try (LogLines lines = new LogLines(NettyConnection.class.getName());
-                TcpServer server = start(() -> Optional.of(jdks), Echo::new);
+                TcpServer server = start(tlsOfJdk(), Echo::new);
                 Socket client = connect(server)) {
             client.getOutputStream().write(login);
 
@@ -179,6 +175,30 @@ final class ConnectionFailureTest {
 
             await().during(Duration.ofSeconds(2)).until(() -> megabytes.get() < 30);
         }
+    }
+
+    @Test
+    void cutsOffAClientThatAsksForNewKeysAndReadsNoAnswer() throws IOException {
+        try (TcpServer server = start(tlsOfJdk(), Echo::new);
+                Socket plain = connect(server);
+                SSLSocket client = (SSLSocket) TestTls.client(plain)) {
+            assertThat(client.getInputStream().read()).isEqualTo('1');
+
+            assertThatIOException().isThrownBy(() -> {
+                for (int updates = 0; updates < 2_000_000; updates++) {
+                    client.startHandshake(); // In TLS 1.3 this sends a KeyUpdate.
+                }
+            });
+        }
+    }
+
+    /** The JDK's TLS serves where BoringSSL does not load. */
+    private static TlsContextSource tlsOfJdk() throws IOException {
+        TlsMaterial made = SelfSigned.certificate(List.of("mail.example"), WallClock.system(), RandomSource.secure());
+        SslContext jdks = SslContextBuilder.forServer(stream(made.chainPem()), stream(made.privateKeyPem()))
+                .sslProvider(SslProvider.JDK)
+                .build();
+        return () -> Optional.of(jdks);
     }
 
     private static byte[] greetingOfAcme() throws Exception {
