@@ -292,12 +292,12 @@ class ReplicatedMailTest {
         node.store.beginEpoch(7, later);
         node.store.beginEpoch(7, later);
 
-        assertThat(done(appendTo(before.id(), MESSAGE)).uids().first()).isEqualTo(1_000_501);
+        assertThat(done(appendTo(before.id(), MESSAGE)).uids().first()).isEqualTo(2_000_500);
         assertThat(node.inbox(ann).uidValidity()).isEqualTo(before.uidValidity());
         assertThat(done(mail.create(ann, "new", Optional.empty())).id().value()).isGreaterThan(1_000_000);
         List<StoredEmail> emails = node.store.read(reads -> reads.messages(ann).from(new EmailId(1), 2));
-        assertThat(emails).map(StoredEmail::id).containsExactly(new EmailId(1_000_501));
-        assertThat(done(accounts.add("bob@example.org", "secret")).value()).isEqualTo(1_000_502);
+        assertThat(emails).map(StoredEmail::id).containsExactly(new EmailId(2_000_501));
+        assertThat(done(accounts.add("bob@example.org", "secret")).value()).isEqualTo(2_000_502);
     }
 
     @Test

@@ -7,6 +7,8 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
+import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.UidSet;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.LogFormats;
@@ -15,6 +17,7 @@ import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.StoredMailbox;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +41,32 @@ class SkippedIdsTest {
             assertThat(account.id().value()).isEqualTo(ahead + 2_000_001);
             assertThat(account.counters().email()).isEqualTo(ahead + 2_000_000);
             assertThat(((Standing.Counted) node.store.contents()).accounts()).isOne();
+        }
+    }
+
+    /** An operator goes on from today's copy, and ten minutes later from last week's instead. */
+    @Test
+    void goesOnFromAnOlderCopyAboveANewerOne(@TempDir Path folder) {
+        StoredMailbox.Uids newer = uidsOfANewEpoch(folder.resolve("newer"), 1024, Duration.ofDays(7));
+        StoredMailbox.Uids older =
+                uidsOfANewEpoch(folder.resolve("older"), 1, Duration.ofDays(7).plusMinutes(10));
+
+        assertThat(older.next()).isGreaterThan(newer.next());
+    }
+
+    private static StoredMailbox.Uids uidsOfANewEpoch(Path folder, int messages, Duration age) {
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            var _ = numbersOfNewAccount(node);
+            AccountId ann = new AccountId(1);
+            MailboxId inbox = node.inbox(ann).id();
+            for (int count = 1; count < messages; count *= 2) {
+                var _ = node.mail.copy(ann, inbox, UidSet.range(1, count), inbox);
+            }
+            node.store.beginEpoch(7, node.store.read(MailReads::time).plus(age));
+            return node.store
+                    .read(reads -> reads.mailbox(ann, inbox))
+                    .orElseThrow()
+                    .uids();
         }
     }
 

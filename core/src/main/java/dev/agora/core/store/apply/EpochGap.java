@@ -42,7 +42,8 @@ public final class EpochGap {
                         Duration.between(epochStart(writes, reads.time()), now).toSeconds());
         long firstId =
                 DeletedAccounts.firstCounters(writes, SkippedIds.read(writes)).email();
-        writes.put(Table.META, Keys.SKIPPED_IDS, Keys.number(firstId + gap)); // For accounts that are made later.
+        writes.put(
+                Table.META, Keys.SKIPPED_IDS, Keys.number(beyond(firstId, gap))); // For accounts that are made later.
         reads.coordinator().ifPresent(row -> outdate(writes, row, Math.max(row.revision() + gap, now.toEpochMilli())));
         writes.put(Table.META, Keys.EPOCH, Keys.number(epoch));
         raiseFloor(writes, epoch, now);
@@ -58,15 +59,20 @@ public final class EpochGap {
         for (StoredMailbox listed : reads.mailboxes(account.id())) {
             StoredMailbox mailbox = reads.mailbox(account.id(), listed.id()).orElseThrow();
             StoredMailbox.Uids uids = mailbox.uids();
-            long next = uids.next() + Math.min(gap, Math.max(0, Uid.MAX - uids.next()) / 2);
+            long next = Math.min(beyond(uids.next(), gap), uids.next() + Math.max(0, Uid.MAX - uids.next()) / 2);
             StoredMailbox moved = mailbox.withUids(new StoredMailbox.Uids(uids.validity(), next, uids.firstRecent()));
             writes.put(Table.MAILBOXES, Keys.mailbox(account.id(), mailbox.id()), RowCodec.encode(moved));
         }
         StoredAccount.Counters last = account.counters();
         StoredAccount.Counters counters = new StoredAccount.Counters(
-                last.mailbox() + gap, last.email() + gap, last.uidValidity(), last.mailboxes());
+                beyond(last.mailbox(), gap), beyond(last.email(), gap), last.uidValidity(), last.mailboxes());
         writes.put(Table.ACCOUNTS, Keys.account(account.id()), RowCodec.encode(account.withCounters(counters)));
         return writes;
+    }
+
+    /** The gap begins at the next full million, so that an older copy goes on from the same number as a newer one. */
+    private static long beyond(long counter, long gap) {
+        return counter - counter % LEAST + LEAST + gap;
     }
 
     /** When the last epoch with an operation had its first one. All its copies agree on that. */
