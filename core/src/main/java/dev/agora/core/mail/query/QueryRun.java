@@ -10,6 +10,7 @@ import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.FlaggedEmails;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.MailboxObject;
+import dev.agora.core.mail.objects.ObjectChanges;
 import dev.agora.core.mail.query.EmailQuery.Question;
 import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.EncodedSummary;
@@ -30,6 +31,7 @@ import dev.agora.core.runtime.Workspace;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +49,9 @@ public final class QueryRun {
 
     /** The most messages that are read and sorted in place of a walk along the list, which takes no memory. */
     private static final int MOST_SORTED = 5_000;
+
+    private static final int CHANGES_AT_ONCE = 1_000;
+    private static final long OCTETS_OF_AN_ID = 64;
 
     private final MailObjects mail;
     private final AccountView view;
@@ -87,14 +92,26 @@ public final class QueryRun {
         this.bytes = mail.bytes(List.of());
         this.summaries = new ReadAhead<>(List.of(), _ -> 0, view::summaries);
         this.state = state;
-        this.late = view.state(ChangeType.EMAIL).isAfter(state)
-                ? Set.copyOf(view.changes(ChangeType.EMAIL, state).created())
-                : Set.of();
+        this.late = createdAfter(state, view, workspace);
         this.workspace = workspace;
         this.question = question;
         this.scope = QueryScope.of(question.filter());
         this.hits = hits;
         this.threads = new ThreadFlags(view::threads, workspace);
+    }
+
+    /** A copy of a whole mailbox may have run while the index was asked. */
+    private static Set<Long> createdAfter(Position state, AccountView view, Workspace workspace) {
+        Set<Long> created = new HashSet<>();
+        Position reached = state;
+        while (view.state(ChangeType.EMAIL).isAfter(reached)) {
+            Turns.next();
+            ObjectChanges page = view.changes(ChangeType.EMAIL, state, reached, CHANGES_AT_ONCE);
+            workspace.take(page.created().size() * OCTETS_OF_AN_ID);
+            created.addAll(page.created());
+            reached = page.state();
+        }
+        return created;
     }
 
     /** The account as the query sees it. */

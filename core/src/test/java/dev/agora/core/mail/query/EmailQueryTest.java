@@ -9,6 +9,8 @@ import dev.agora.core.mail.index.MailboxIndexes;
 import dev.agora.core.mail.objects.ObjectChanges;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.FoundEmails;
@@ -33,6 +35,8 @@ final class EmailQueryTest {
     private static final AccountId ANNA = new AccountId(1);
     private static final EmailFilter HARBOUR = new EmailFilter.HasWords(new Words(Words.Field.TEXT, "harbour"));
 
+    private final Workspace memory = new Workspace(Allowance.UNBOUNDED);
+    private Runnable meanwhile = this::append;
     private SingleNodeMail node;
 
     @BeforeEach
@@ -64,6 +68,19 @@ final class EmailQueryTest {
     }
 
     @Test
+    void countsThousandsOfLateMessagesAndLeavesAllOut() {
+        MailboxId inbox = node.inbox(ANNA).id();
+        meanwhile = () -> {
+            for (int count = 1; count < 4096; count *= 2) {
+                var _ = node.mail.copy(ANNA, inbox, UidSet.range(1, count), inbox);
+            }
+        };
+
+        assertThat(run(new EmailFilter.Not(List.of(HARBOUR))).ids()).isEmpty();
+        assertThat(memory.used()).isGreaterThan(4096 * 32);
+    }
+
+    @Test
     void takesItsMemoryOnceThoughItRunsAgain() {
         long once = memoryOfAQuery();
 
@@ -82,11 +99,7 @@ final class EmailQueryTest {
 
     private Found run(EmailFilter filter) {
         return new EmailQuery(node.objects, new OvertakenSearch(), new MailboxIndexes(), Duration.ofSeconds(30))
-                .run(
-                        ANNA,
-                        new EmailQuery.Question(filter, List.of(), false),
-                        new Workspace(Allowance.UNBOUNDED),
-                        run -> run.find(Extent.ALL))
+                .run(ANNA, new EmailQuery.Question(filter, List.of(), false), memory, run -> run.find(Extent.ALL))
                 .orElseThrow();
     }
 
@@ -100,7 +113,7 @@ final class EmailQueryTest {
         @Override
         public Optional<FoundEmails> find(AccountId account, Words words, Duration timeout) {
             Optional<FoundEmails> found = node.search.find(account, words, timeout);
-            append();
+            meanwhile.run();
             return found;
         }
 
