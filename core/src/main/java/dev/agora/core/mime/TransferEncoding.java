@@ -5,7 +5,8 @@ import java.util.Set;
 
 /** Removes transfer encodings leniently (RFC 2045 §6); what comes out is never larger than what goes in. */
 final class TransferEncoding {
-    private static final int MOST_IN_MEMORY = 256 * 1024;
+    /** No more than callers count for each part that they hold. */
+    private static final int MOST_IN_MEMORY = 64 * 1024;
 
     private TransferEncoding() {}
 

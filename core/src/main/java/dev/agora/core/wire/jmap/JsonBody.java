@@ -85,6 +85,16 @@ public final class JsonBody implements HttpBody {
         }
     }
 
+    /** Reads what another node passes on, in turns with the requests of this one. */
+    static JsonNode parseRelayed(byte[] text) throws IOException {
+        if (text.length <= SHORT_OCTETS) {
+            return Json.read(text);
+        }
+        synchronized (TURN) {
+            return Json.read(text);
+        }
+    }
+
     private static JsonNode parseNow(byte[] text, Allowance room) throws RequestError {
         try {
             JsonNode value = Json.request(text);
@@ -104,7 +114,7 @@ public final class JsonBody implements HttpBody {
     }
 
     /** What a client is told whose requests fill the room that it may have. */
-    private static RequestError busy() {
+    static RequestError busy() {
         return RequestError.http(503, "you have too much under way on this node: send less at once, or try again");
     }
 }

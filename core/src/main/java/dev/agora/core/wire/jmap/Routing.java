@@ -60,7 +60,7 @@ final class Routing {
         this.held = held;
         serve(HOLD, request -> Json.object().put(URL, hold(request)));
         serve(FETCH, request -> toRelay(fetchHere(request.path(TOKEN).asText(), request.path(REPEATED))));
-        serve(ANSWER, request -> toRelay(answerHere(Errand.read(request))));
+        serve(ANSWER, request -> toRelay(answerRelayed(request)));
     }
 
     /** The port of the listener, from now on. */
@@ -116,6 +116,14 @@ final class Routing {
     /** Where answers count that are fetched from another node. This one does not know whose they are, so they share the room of one account. */
     static Allowance roomOfFetches() {
         return Room.USERS.of(FETCH);
+    }
+
+    /** The request counts here too, or the leader would hold what all nodes that lag have room for. */
+    private Answer answerRelayed(JsonNode request) throws RequestError {
+        Errand errand = Errand.read(request);
+        try (Workspace kept = new Workspace(Room.USERS.of(errand.user().account()))) {
+            return kept.tryTake(Json.weight(request)) ? answerHere(errand) : Answer.of(JsonBody.busy());
+        }
     }
 
     private Answer answerHere(Errand errand) {
@@ -246,7 +254,7 @@ final class Routing {
 
     private static byte[] handle(Handler handler, NodeId caller, byte[] request) {
         try {
-            return Json.write(handler.handle(Json.read(request)));
+            return Json.write(handler.handle(JsonBody.parseRelayed(request)));
         } catch (IOException malformed) {
             throw new UncheckedIOException(malformed);
         } catch (RequestError unknown) {

@@ -2,6 +2,7 @@ package dev.agora.core.wire.jmap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -242,6 +243,21 @@ final class RoutingTest {
         try {
             assertThat(relayedEcho(200_000)).isEqualTo(504);
             assertThat(relayedEcho(1)).isEqualTo(200);
+        } finally {
+            others.giveBack();
+        }
+    }
+
+    /** Both nodes of this test have the same room, and it holds the request only once. */
+    @Test
+    void theLeaderCountsARequestThatItAnswersForAnotherNode() throws IOException {
+        follower.node.log.unapplied = 1;
+        String large = READ.replace("]]}", "],[\"Nobody/knows\",{\"x\":\"" + "x".repeat(2_000_000) + "\"},\"1\"]]}");
+        Allowance others = Room.USERS.of(leader.account);
+        var _ = others.take(Runtime.getRuntime().maxMemory() / Room.USERS_PART / 2 - 6_000_000);
+        try {
+            assertThat(follower.post(large).body()).asString().contains("too much under way");
+            await().until(() -> leader.post(large).statusCode() == 200);
         } finally {
             others.giveBack();
         }

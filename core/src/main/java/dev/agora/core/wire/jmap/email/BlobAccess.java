@@ -36,6 +36,10 @@ public final class BlobAccess {
     private final Cache<Parsed, PartStructure> parsed =
             Caches.builder().maximumSize(MOST_PARSED).softValues().build();
 
+    /** The copies of enclosed messages that somebody holds. A draft may name hundreds of their parts, and each would keep a file of its own. */
+    private final Cache<Parsed, MessageBytes> copies =
+            Caches.builder().weakValues().build();
+
     /** Names a message whose structure is not stored: an upload, a message of very many parts, or an enclosed one. */
     private record Parsed(AccountId account, BlobName name, boolean isDamaged) {}
 
@@ -137,10 +141,9 @@ public final class BlobAccess {
         List<Integer> numbers = name.parts();
         Slice found = Slice.of(bytes);
         for (int depth = 0; depth < numbers.size(); depth++) {
-            MessageBytes message = depth == 0 ? bytes : enclosed(found);
-            PartStructure whole = depth == 0 && stored.isPresent()
-                    ? stored.get()
-                    : parse(new Parsed(account, name.first(depth), isDamaged), message);
+            Parsed enclosing = new Parsed(account, name.first(depth), isDamaged);
+            MessageBytes message = depth == 0 ? bytes : enclosed(enclosing, found);
+            PartStructure whole = depth == 0 && stored.isPresent() ? stored.get() : parse(enclosing, message);
             MessageParts.Part part = new MessageParts(whole).part(numbers.get(depth));
             if (part == null || part.isMultipart()) {
                 return Optional.empty();
@@ -157,10 +160,15 @@ public final class BlobAccess {
     }
 
     /** A part as a message of its own. A large one goes by way of a file, since a slow client may hold it for long. */
-    private MessageBytes enclosed(Slice part) {
+    private MessageBytes enclosed(Parsed name, Slice part) {
+        MessageBytes held = copies.getIfPresent(name);
+        if (held != null) {
+            return held;
+        }
         try (Spool spool = mail.spool()) {
             spool.write(part);
-            return spool.read();
+            MessageBytes copy = spool.read();
+            return copies.get(name, _ -> copy);
         } catch (IOException failed) {
             throw new MethodError("serverUnavailable", "the part cannot be read now: " + failed.getMessage());
         }

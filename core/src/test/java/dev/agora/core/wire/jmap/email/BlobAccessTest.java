@@ -6,13 +6,17 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.PartStructure;
+import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Results;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +44,43 @@ final class BlobAccessTest {
 
             assertThat(parts).containsExactly("x", "x", "inner", "inner");
             assertThat(parsed).hasSize(2);
+        }
+    }
+
+    /** A mapped file takes its room on the disk also when it is deleted. */
+    @Test
+    void keepsOneFileForAllPartsOfAnEnclosedMessage(@TempDir Path folder) throws IOException {
+        String message = "Content-Type: message/rfc822\r\n\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n"
+                + ("--b\r\n\r\n" + "x".repeat(10_000) + "\r\n").repeat(20) + "--b--\r\n";
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            List<Slice> parts = open(node, message, IntStream.range(2, 22).mapToObj(part -> "_1_" + part));
+
+            assertThat(Files.readAllLines(Path.of("/proc/self/maps")))
+                    .filteredOn(line -> line.contains(folder.toString()) && line.endsWith("(deleted)"))
+                    .hasSize(1);
+            assertThat(parts).allMatch(part -> part.size() == 10_000);
+        }
+    }
+
+    @Test
+    void holdsNoMoreOfAnEncodedPartThanADraftCounts(@TempDir Path folder) {
+        String message =
+                "Content-Transfer-Encoding: quoted-printable\r\n\r\n" + "=\r\n".repeat(Spool.MOST_IN_MEMORY / 2) + "x";
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            Slice part = open(node, message, Stream.of("_1")).getFirst();
+
+            assertThat(part).hasToString("x");
+            assertThat(part.isInMemory()).isFalse();
+        }
+    }
+
+    private static List<Slice> open(SingleNodeMail node, String message, Stream<String> parts) {
+        AccountId anna = new AccountId(1);
+        node.write(new Command.CreateAccount("anna@example.org", "hash"));
+        try (Spool spool = node.spool(message.getBytes(StandardCharsets.US_ASCII))) {
+            String id = BlobAccess.idOf(Results.require(node.objects.upload(anna, spool)));
+            BlobAccess blobs = new BlobAccess(node.objects);
+            return parts.map(part -> blobs.open(anna, id + part).orElseThrow()).toList();
         }
     }
 }
