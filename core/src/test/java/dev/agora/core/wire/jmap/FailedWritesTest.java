@@ -72,6 +72,29 @@ final class FailedWritesTest {
         }
     }
 
+    /** Else "find all in the trash, and destroy that" could destroy a message that was taken out of it. */
+    @Test
+    void writesNothingByWhatItHasReadBeforeAnElectionEnded() {
+        try (JmapNode node = new JmapNode(folder)) {
+            node.node.log.hasMajority = false;
+            JmapMethod query = JmapMethod.read("query", Capability.CORE, (_, _) -> {
+                node.node.log.hasMajority = true;
+                return Json.object();
+            });
+            List<JmapRequest.Call> calls = List.of(
+                    new JmapRequest.Call("query", Json.object(), "0"), new JmapRequest.Call("set", Json.object(), "1"));
+
+            JsonNode response = new JmapProcessor(
+                            node.node.objects, List.of(query, write("set", _ -> {})), Room.USERS, (_, _) -> true)
+                    .process(
+                            new JmapRequest(Set.of(Capability.CORE), calls, Optional.empty()),
+                            new User(node.account, "anna@example.org", "first"),
+                            false);
+
+            assertThat(response.at("/methodResponses/1/1/type").asText()).isEqualTo("serverUnavailable");
+        }
+    }
+
     @Test
     void blamesTheServerForAFullDisk() throws IOException {
         String calls = "[['Email/set', {'create': {'m': {'mailboxIds': {'m1': true}, 'subject': 'x'}}}, '0'],"

@@ -100,10 +100,9 @@ public final class CallContext {
         }
     }
 
-    /** The same, but asks the others again first, and outwaits an election. Not to be called within a read. */
-    void awaitConfirmed() {
+    /** Asks the others again if they have not confirmed this node, and outwaits an election. To be called before anything is read. */
+    void tryToConfirm() {
         isConfirmed = isConfirmed || mail.catchUp(PATIENCE) == Freshness.NEWEST;
-        requireConfirmed();
     }
 
     /** The method that is carried out. */

@@ -53,7 +53,7 @@ public final class JmapProcessor {
     /**
      * Carries out a request; the response lacks {@code sessionState}, which the caller adds.
      *
-     * @param isConfirmed whether the other nodes have just confirmed that this one shows the newest mail, or need not; if false, a write waits for that
+     * @param isConfirmed whether the other nodes have just confirmed that this one shows the newest mail, or need not; if false, a request that writes waits for that
      */
     public ObjectNode process(JmapRequest request, User user, boolean isConfirmed) {
         Allowance held = room.of(user.account());
@@ -66,6 +66,9 @@ public final class JmapProcessor {
 
     private ObjectNode process(JmapRequest request, CallContext context) {
         request.createdIds().ifPresent(ids -> ids.forEach(context::created));
+        if (writes(request)) {
+            context.tryToConfirm(); // Before all calls, for a write may refer to what an earlier one has read.
+        }
         for (JmapRequest.Call call : request.calls()) {
             Turns.next();
             context.begin(call.id());
@@ -115,7 +118,7 @@ public final class JmapProcessor {
         context.begin(method);
         if (method.writes()) {
             // By old rows, a new object would be not found, and a revoked password or share would still count.
-            context.awaitConfirmed();
+            context.requireConfirmed();
         }
         if (!context.responses().isEmpty() || method.writes()) {
             context.requireCredential();
