@@ -109,8 +109,7 @@ final class Backups {
     /** {@code backup}: a part that says what it is a backup of, then each file. */
     JsonNode give(JsonNode arguments, PartChannel client) throws AdminException, IOException {
         ClusterId cluster = own();
-        History history = parts.store.history();
-        requireDispensable(arguments.path("former"), cluster, history);
+        requireDispensable(arguments.path("former"), cluster, parts.store.history());
         begin();
         try {
             Files.createDirectories(scratch);
@@ -124,7 +123,7 @@ final class Backups {
             ObjectNode label = JSON.objectNode()
                     .put("cluster", cluster.toString())
                     .put("entry", entry)
-                    .put("tip", history.tip())
+                    .put("tip", parts.store.history().tip()) // Read after the copy, so that it covers all of it.
                     .put("format", parts.store.logFormat());
             label.put(
                     "accounts",
