@@ -55,7 +55,9 @@ record RaftParts(
         NextEntry next = new NextEntry(sources.ticker());
         IncomingSnapshots incoming = new IncomingSnapshots(sources.ticker());
         SnapshotCheck outgoing = new SnapshotCheck(
-                around.applier(), sources.ticker(), settings.electionTimeout().dividedBy(2));
+                around.applier()::damageOf,
+                sources.ticker(),
+                settings.electionTimeout().dividedBy(2));
         LogMark mark = LogMark.open(directory.path(), identity.data());
         Machines machines = new Machines(around.applier(), mark);
         Path storage = directory.path().resolve(DataDirectory.RAFT);

@@ -105,7 +105,7 @@ public final class IncomingSnapshots {
         if (promises.size() > MOST_OFFERS) {
             promises.poll();
         }
-        usedNanos = ticker.nanos(); // The leader may check a large snapshot for hours before its first chunk.
+        usedNanos = ticker.nanos(); // What was promised must not expire before the first chunk.
         return names;
     }
 

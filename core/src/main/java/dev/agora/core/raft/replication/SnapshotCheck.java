@@ -1,9 +1,9 @@
 package dev.agora.core.raft.replication;
 
-import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.function.CheckedFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,16 +28,20 @@ public final class SnapshotCheck {
     /** A transfer that was broken off within this time does not wait for another check. */
     private static final Duration TRUST = Duration.ofMinutes(10);
 
-    private final LogApplier applier;
+    /** A check that took long is trusted for so many times as long. Else a follower that never has room would keep the leader's disk busy. */
+    private static final int TRUST_FACTOR = 20;
+
+    private final CheckedFunction<Path, Optional<String>, IOException> damageOf;
     private final Ticker ticker;
     private final Duration patience;
 
     /** Guarded by this. */
     private @Nullable Check latest;
 
-    /** For the snapshots of a state. A sender is held up for {@code patience} at a time, since it has heartbeats to send too. */
-    public SnapshotCheck(LogApplier applier, Ticker ticker, Duration patience) {
-        this.applier = applier;
+    /** For snapshots whose folders {@code damageOf} reads. A sender is held up for {@code patience} at a time, since it has heartbeats to send too. */
+    public SnapshotCheck(
+            CheckedFunction<Path, Optional<String>, IOException> damageOf, Ticker ticker, Duration patience) {
+        this.damageOf = damageOf;
         this.ticker = ticker;
         this.patience = patience;
     }
@@ -44,8 +49,8 @@ public final class SnapshotCheck {
     /** One reading of a snapshot. */
     private record Check(TermIndex snapshot, CompletableFuture<Verdict> verdict) {}
 
-    /** What a reading found, and when it ended. */
-    private record Verdict(boolean isDamaged, long atNanos) {}
+    /** What a reading found, and until when that is trusted. */
+    private record Verdict(boolean isDamaged, long untilNanos) {}
 
     /** Whether the snapshot may be sent; false, after the patience, when it is damaged or still being read. */
     boolean awaitSound(SnapshotInfo snapshot) {
@@ -72,7 +77,7 @@ public final class SnapshotCheck {
     private synchronized CompletableFuture<Verdict> check(SnapshotInfo snapshot) {
         if (latest == null
                 || !latest.snapshot.equals(snapshot.getTermIndex())
-                || (latest.verdict.isDone() && ticker.nanos() - latest.verdict.join().atNanos > TRUST.toNanos())) {
+                || (latest.verdict.isDone() && ticker.nanos() - latest.verdict.join().untilNanos > 0)) {
             latest = new Check(
                     snapshot.getTermIndex(),
                     CompletableFuture.supplyAsync(
@@ -82,12 +87,14 @@ public final class SnapshotCheck {
     }
 
     private Verdict read(SnapshotInfo snapshot) {
+        long begun = ticker.nanos();
         Optional<String> damage = damage(snapshot.getFiles());
         damage.ifPresent(reason -> log.warn(
                 "snapshot {} is not sent; unless a newer one has just replaced it, look at this disk: {}",
                 snapshot.getTermIndex(),
                 reason));
-        return new Verdict(damage.isPresent(), ticker.nanos());
+        long now = ticker.nanos();
+        return new Verdict(damage.isPresent(), now + Math.max(TRUST.toNanos(), TRUST_FACTOR * (now - begun)));
     }
 
     private Optional<String> damage(List<FileInfo> files) {
@@ -97,7 +104,7 @@ public final class SnapshotCheck {
             }
         }
         try {
-            return applier.damageOf(
+            return damageOf.apply(
                     Objects.requireNonNull(files.getFirst().getPath().getParent()));
         } catch (IOException | RuntimeException unreadable) {
             return Optional.of(unreadable.toString());
