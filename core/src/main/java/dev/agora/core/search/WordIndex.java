@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.apache.lucene.document.Document;
@@ -371,11 +372,20 @@ final class WordIndex implements AutoCloseable {
         Semaphore place = phraseQueries.of(account);
         place.acquireUninterruptibly();
         try {
-            return find(account, all, searcher -> PhraseReader.inTurns(searcher, Turns::next))
+            nextTurn();
+            return find(account, all, searcher -> PhraseReader.inTurns(searcher, WordIndex::nextTurn))
                     .found();
         } finally {
             place.release();
         }
+    }
+
+    /** Ends a search that a front end has given up. They would pile up, each for hours. */
+    private static void nextTurn() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CancellationException("nobody waits for this search any more");
+        }
+        Turns.next();
     }
 
     /** Tells which messages of those that are in have a text in a field. */

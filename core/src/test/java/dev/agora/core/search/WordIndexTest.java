@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -77,6 +78,30 @@ final class WordIndexTest {
             assertThat(index.position(ANNA)).isEqualTo(new Position(9));
             assertThat(find(index, Words.Field.BODY, "harbour")).containsExactly(1L, 2L);
         }
+    }
+
+    @Test
+    void endsASearchForAPhraseThatWasGivenUp() throws IOException {
+        try (WordIndex index = WordIndex.open(folder)) {
+            put(index, 1, "old harbour");
+            index.show();
+
+            Thread.currentThread().interrupt();
+            try {
+                assertThatThrownBy(() -> index.find(ANNA, new Words(Words.Field.BODY, "\"old harbour\"")))
+                        .isInstanceOf(CancellationException.class);
+            } finally {
+                var _ = Thread.interrupted();
+            }
+
+            assertThat(find(index, Words.Field.BODY, "\"old harbour\"")).containsExactly(1L);
+        }
+    }
+
+    @Test
+    void takesNoWordBehindMegabytesOfDots() {
+        assertThat(new Words(Words.Field.BODY, ".".repeat(2_000_000) + "harbour").areTooMany())
+                .isTrue();
     }
 
     @Test

@@ -21,6 +21,9 @@ final class OpenRead {
     /** Octets of rows after which an answer ends. It has a second to arrive, also at 10 Mbit/s and beside others. */
     private static final int ENOUGH_OCTETS = 256 * 1024;
 
+    /** Rows that do not fit an answer are read again for the next one, so few are read ahead. */
+    private static final int KEYS_AT_ONCE = 32;
+
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
     private final Duration patience;
 
@@ -66,11 +69,14 @@ final class OpenRead {
     private static ReadAnswer.Builder values(StateReader rows, Table table, List<ByteString> keys) {
         ReadAnswer.Builder answer = ReadAnswer.newBuilder();
         int octets = 0;
-        for (byte[] value :
-                rows.getAll(table, keys.stream().map(ByteString::toByteArray).toList())) {
-            if (octets > ENOUGH_OCTETS) {
-                break;
+        List<byte @Nullable []> values = List.of();
+        for (int at = 0; at < keys.size() && octets <= ENOUGH_OCTETS; at++) {
+            if (at % KEYS_AT_ONCE == 0) {
+                List<ByteString> next = keys.subList(at, Math.min(keys.size(), at + KEYS_AT_ONCE));
+                values = rows.getAll(
+                        table, next.stream().map(ByteString::toByteArray).toList());
             }
+            byte[] value = values.get(at % KEYS_AT_ONCE);
             answer.addRows(
                     value == null
                             ? RowRecord.newBuilder().setAbsent(true)

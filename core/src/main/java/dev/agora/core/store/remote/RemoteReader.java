@@ -10,6 +10,8 @@ import dev.agora.core.wireformat.read.RowRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class RemoteReader implements StateReader {
     private static final int FIRST_ROWS = 64;
     private static final int MOST_ROWS = 4096;
+
+    /** A longer list waits for one of {@link #LONG_LISTS}: an account's mailboxes can have megabytes, which are counted only when they are whole. */
+    private static final int FEW_ROWS = 1000;
+
+    /** Not the places of computations, whose holders must not wait for another node (ADR 125). */
+    private static final Semaphore LONG_LISTS = new Semaphore(2, true);
 
     private final Function<ReadRequest.Builder, ReadAnswer> calls;
     private final RowCache cache;
@@ -69,6 +77,28 @@ final class RemoteReader implements StateReader {
             byte[] last = page.getRows(page.getRowsCount() - 1).getKey().toByteArray();
             byte[] next = Arrays.copyOf(last, last.length + 1); // The key that follows, for bytes are unsigned.
             page = range(table, next, to, most);
+        }
+    }
+
+    @Override
+    public <T> List<T> list(Table table, byte[] prefix, BiFunction<byte[], byte[], T> decode) {
+        if (!Thread.currentThread().isVirtual()) { // A lane must not wait for the work of clients.
+            return StateReader.super.list(table, prefix, decode);
+        }
+        List<T> rows = new ArrayList<>();
+        try {
+            scanPrefix(table, prefix, (key, value) -> {
+                rows.add(decode.apply(key, value));
+                if (rows.size() == FEW_ROWS) {
+                    LONG_LISTS.acquireUninterruptibly();
+                }
+                return true;
+            });
+            return rows;
+        } finally {
+            if (rows.size() >= FEW_ROWS) {
+                LONG_LISTS.release();
+            }
         }
     }
 

@@ -97,19 +97,19 @@ final class Updates {
                 client.bye("The selected mailbox has a new UIDVALIDITY"); // RFC 9051 §2.3.1.1: never within a session.
                 return;
             }
-            if (!changes.get().arrived().isEmpty()) {
-                // This reads the store, so it comes before the view moves on.
-                mailbox.claimRecent(
-                        changes.get().arrived(), changes.get().info().uidNext());
-            }
-            if (manner.withFlags) {
-                learn(changes.get().keywords());
-            }
             // The rows stay in memory until the client has read them.
             try (Workspace rows = new Workspace(room)) {
                 if (!rows.tryTake(octetsOfFlags(changes.get().changed()))) {
                     client.bye("[LIMIT] Too many sessions wait for too many keywords");
                     return;
+                }
+                if (!changes.get().arrived().isEmpty()) {
+                    // This reads the store, so it comes before the view moves on.
+                    mailbox.claimRecent(
+                            changes.get().arrived(), changes.get().info().uidNext());
+                }
+                if (manner.withFlags) {
+                    learn(changes.get().keywords());
                 }
                 beforeWithheld = toldModSeq();
                 tell(view.update(changes.get(), manner.mayExpunge), manner);
