@@ -8,12 +8,23 @@ import java.util.stream.Stream;
  *
  * @param name for the command line
  * @param summary for the table
- * @param nodes 1 or 3
  */
-record Attack(String name, String summary, int nodes, Script script) {
+record Attack(String name, String summary, Target target, Script script) {
     /** An attack on a single node. */
     Attack(String name, String summary, Script script) {
-        this(name, summary, 1, script);
+        this(name, summary, Target.ONE_NODE, script);
+    }
+
+    /** Where the attackers and the other user connect. */
+    enum Target {
+        ONE_NODE,
+        THREE_NODES,
+        /** A node without a replica, before one voter. */
+        FRONT_END
+    }
+
+    Attack atFrontEnd() {
+        return new Attack(name, "at a front end: " + summary, Target.FRONT_END, script);
     }
 
     /** What the attacker does. It throws when a preparation fails, so that an attack that was never made does not pass for repelled. */

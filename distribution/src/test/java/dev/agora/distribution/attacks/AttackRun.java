@@ -7,6 +7,7 @@ import dev.agora.core.runtime.WallClock;
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.ProcessCluster;
 import dev.agora.distribution.Site;
+import dev.agora.distribution.attacks.Attack.Target;
 import dev.agora.distribution.faults.FaultMatrix;
 import dev.agora.distribution.faults.FaultTable;
 import java.io.File;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Makes attacks, each on new nodes: {@code [--record DOCUMENT] [--accounts N] [ATTACK ...]}. Without names it makes all. Exits with 1 when one has worked, or could not be made. */
+/** Makes attacks, each on new nodes: {@code [--record DOCUMENT] [--accounts N] [--front-end] [ATTACK ...]}. Without names it makes all. Exits with 1 when one has worked, or could not be made. */
 public final class AttackRun {
     private static final String HEAD =
             "| attack | what | accounts | its answers | delivery | flag | search | disk | day | result |";
@@ -52,6 +53,7 @@ public final class AttackRun {
         List<String> words = new ArrayList<>(List.of(arguments));
         String document = FaultMatrix.option(words, "--record", "");
         int accounts = Integer.parseInt(FaultMatrix.option(words, "--accounts", "1"));
+        boolean isAtFrontEnd = words.remove("--front-end");
         List<Attack> named = words.stream().map(Attack::named).toList();
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
@@ -61,7 +63,7 @@ public final class AttackRun {
         boolean areRepelled = true;
         for (Attack attack : named.isEmpty() ? Attack.all() : named) {
             Path folder = Files.createTempDirectory("agora-attack-" + attack.name() + "-");
-            Outcome outcome = make(attack, accounts, folder);
+            Outcome outcome = make(isAtFrontEnd ? attack.atFrontEnd() : attack, accounts, folder);
             System.out.println(outcome.row());
             if (!document.isEmpty()) {
                 FaultTable.record(Path.of(document), HEAD, outcome.row());
@@ -79,15 +81,14 @@ public final class AttackRun {
     /** Has so many accounts make the attack at once. */
     static Outcome make(Attack attack, int accounts, Path folder) throws Exception {
         List<Attacker> attackers = new ArrayList<>();
-        try (ProcessCluster cluster = attack.nodes() == 1
-                ? new ProcessCluster(List.of(
-                        new NodeProcess(1, Site.loopback(1).getFirst(), folder, HEAP, List.of("--cluster.node-id=1"))))
-                : ProcessCluster.ofThree(folder, HEAP, List.of())) {
+        try (ProcessCluster cluster = cluster(attack.target(), folder)) {
             cluster.start();
-            cluster.awaitFormed();
+            cluster.awaitFormed(attack.target() == Target.THREE_NODES ? 3 : 1);
+            List<NodeProcess> attacked =
+                    attack.target() == Target.FRONT_END ? List.of(cluster.node(2)) : cluster.nodes();
             CountDownLatch preparing = new CountDownLatch(accounts);
             while (attackers.size() < accounts) {
-                attackers.add(new Attacker(cluster.nodes(), attackers.size() + 1, preparing));
+                attackers.add(new Attacker(attacked, attackers.size() + 1, preparing));
                 addAccount(cluster, attackers.getLast().address());
             }
             cluster.addAccount(Bystander.ADDRESS);
@@ -105,6 +106,22 @@ public final class AttackRun {
         } finally {
             attackers.forEach(Attacker::close);
         }
+    }
+
+    private static ProcessCluster cluster(Target target, Path folder) {
+        if (target == Target.THREE_NODES) {
+            return ProcessCluster.ofThree(folder, HEAP, List.of());
+        }
+        List<Site> sites = Site.loopback(2);
+        NodeProcess voter = new NodeProcess(1, sites.getFirst(), folder, HEAP, List.of("--cluster.node-id=1"));
+        List<String> ofFrontEnd = List.of(
+                "--cluster.node-id=2",
+                "--cluster.replica=none",
+                "--seed-nodes=" + sites.getFirst().seed());
+        return new ProcessCluster(
+                target == Target.ONE_NODE
+                        ? List.of(voter)
+                        : List.of(voter, new NodeProcess(2, sites.getLast(), folder, HEAP, ofFrontEnd)));
     }
 
     private static void addAccount(ProcessCluster cluster, String address) throws Exception {

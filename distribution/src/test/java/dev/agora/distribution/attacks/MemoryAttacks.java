@@ -35,7 +35,15 @@ final class MemoryAttacks {
             new Attack("snippets", "16 snippets and 16 searches of a text of 3 MB", MemoryAttacks::snippets),
             new Attack(
                     "heavy-rows", "1,024 messages with 127 long keywords, read in six ways", MemoryAttacks::heavyRows),
+            new Attack(
+                    "idle-keywords",
+                    "200 sessions in `IDLE` while 256 messages get 127 long keywords",
+                    MemoryAttacks::idleKeywords),
             new Attack("many-addresses", "49,000 addresses, read by 16 clients", MemoryAttacks::manyAddresses),
+            new Attack(
+                    "padded-parts",
+                    "drafts with 480 parts of one letter behind 250 KB of soft line breaks",
+                    MemoryAttacks::paddedParts),
             new Attack(
                     "kept-answers",
                     "answers of 55 MB with an `Idempotency-Key`, never read",
@@ -130,6 +138,15 @@ final class MemoryAttacks {
         attacker.strike(AT_ONCE, _ -> attacker.sendAndStall("f FETCH 1:* (FLAGS INTERNALDATE)"));
     }
 
+    private static void idleKeywords(Attacker attacker) throws Exception {
+        attacker.append("", "Subject: x\r\n\r\nx", 8);
+        for (int session = 0; session < 200; session++) {
+            attacker.sendAndStall("i IDLE");
+        }
+        String keywords = String.join(" ", Attacker.longKeywords(127));
+        attacker.strike(1, _ -> ok(attacker.imap(), "STORE 1:* FLAGS.SILENT (" + keywords + ")"));
+    }
+
     private static void manyAddresses(Attacker attacker) throws Exception {
         attacker.append(
                 "",
@@ -139,6 +156,16 @@ final class MemoryAttacks {
         properties.addAll(listOf(3_000, number -> "header:X" + number));
         attacker.strike(
                 AT_ONCE, _ -> attacker.call("Email/get", Map.of("ids", List.of("e1"), "properties", properties)));
+    }
+
+    private static void paddedParts(Attacker attacker) throws Exception {
+        attacker.append("", "Content-Transfer-Encoding: quoted-printable\r\n\r\n" + "=\r\n".repeat(85_000) + "x", 0);
+        String part = attacker.post(List.of(attacker.invocation("Email/get", Map.of("ids", List.of("e1")), "c")))
+                .at("/list/0/textBody/0/blobId")
+                .asText();
+        var draft = Map.of(
+                "mailboxIds", Map.of("m1", true), "attachments", Collections.nCopies(480, Map.of("blobId", part)));
+        attacker.strike(1, 3, _ -> attacker.call("Email/set", Map.of("create", Map.of("c", draft))));
     }
 
     private static void keptAnswers(Attacker attacker) throws Exception {

@@ -23,7 +23,7 @@ final class WriteAttacks {
             new Attack(
                     "heavy-flags",
                     "48 sessions on three nodes flag mail that is in 100 mailboxes with 100 long keywords",
-                    3,
+                    Attack.Target.THREE_NODES,
                     WriteAttacks::heavyFlags),
             new Attack(
                     "wide-flags", "16 sessions flag 90 messages that are in 9,000 mailboxes", WriteAttacks::wideFlags),
