@@ -136,14 +136,15 @@ final class DurableAppends {
      * behind them. To be called for each heartbeat.
      */
     void failAbandoned() {
-        for (Unanswered one : unanswered) {
-            if ((hasEnded(one.division()) || isOvertaken(one)) && unanswered.remove(one)) {
-                one.answer()
-                        .completeExceptionally(
-                                new IOException(
-                                        "entry " + one.lastIndex()
-                                                + " may not be on disk; the log of this node has ended, or a snapshot has taken its place"));
-            }
-        }
+        unanswered.stream()
+                .filter(one -> hasEnded(one.division()) || isOvertaken(one))
+                .forEach(this::fail);
+    }
+
+    private void fail(Unanswered one) {
+        unanswered.remove(one);
+        String reason = "the log of this node has ended, or a snapshot has taken its place";
+        one.answer()
+                .completeExceptionally(new IOException("entry " + one.lastIndex() + " may not be on disk; " + reason));
     }
 }
