@@ -13,8 +13,6 @@ import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
-import dev.agora.core.runtime.Places;
-import dev.agora.core.runtime.Turns;
 import dev.agora.core.search.FoundEmails;
 import dev.agora.core.store.LostPositions;
 import dev.agora.core.store.MailReads;
@@ -39,7 +37,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -61,9 +58,6 @@ public final class ReplicatedMail implements MailService {
     private final Bodies bodies;
     private final RecentMarks recent;
     private final Supplier<Optional<String>> noSpace;
-
-    /** One change wakes all idle sessions of an account, and each may read megabytes before they are counted. The others wait here, and leave the processors free. */
-    private final Places changeReads = new Places(2);
 
     /** Reads from {@code store}, writes by {@code writer}; {@code noSpace} says why the disks have no room for new mail, if so. */
     public ReplicatedMail(Store store, OperationWriter writer, Bodies bodies, Supplier<Optional<String>> noSpace) {
@@ -173,17 +167,6 @@ public final class ReplicatedMail implements MailService {
     @Override
     public Optional<MailboxChanges> changes(
             AccountId account, MailboxId mailbox, ChangeCursor cursor, List<PositionRange> known, long uidNext) {
-        Semaphore place = changeReads.of(account);
-        place.acquireUninterruptibly();
-        try {
-            return readChanges(account, mailbox, cursor, known, uidNext);
-        } finally {
-            place.release();
-        }
-    }
-
-    private Optional<MailboxChanges> readChanges(
-            AccountId account, MailboxId mailbox, ChangeCursor cursor, List<PositionRange> known, long uidNext) {
         return store.read(reads -> reads.mailbox(account, mailbox).map(found -> {
             MailboxInfo info = MailboxInfo.of(found, reads.nameOf(account, found));
             Position now = reads.position(account);
@@ -195,7 +178,6 @@ public final class ReplicatedMail implements MailService {
             List<MessageRow> changed = new ArrayList<>();
             Position[] reached = {cursor.reached()};
             messages.changedSince(cursor.reached(), known, email -> {
-                Turns.next();
                 reached[0] = email.changes().last();
                 email.in(mailbox)
                         .filter(place -> email.modSeq(mailbox).isAfter(cursor.since()))

@@ -15,9 +15,6 @@ public record Words(Field field, String text) {
     /** Terms of all words and phrases together. Lucene opens a reader of some kilobytes for each, in each field. */
     public static final int MOST_TERMS = 400;
 
-    /** Characters of a text. A front end sends all to a replica, which has room for few long ones. */
-    public static final int MOST_CHARACTERS = 65_536;
-
     /** Composes the text, as the index has all texts. */
     public Words {
         text = LinearText.composed(text);
@@ -58,11 +55,8 @@ public record Words(Field field, String text) {
         return new TermStream().over(text).next();
     }
 
-    /** Whether the text has more than {@value #MOST} words and phrases, {@value #MOST_TERMS} terms or {@value #MOST_CHARACTERS} characters. */
+    /** Whether the text has more than {@value #MOST} words and phrases, or more than {@value #MOST_TERMS} terms. */
     public boolean areTooMany() {
-        if (text.length() > MOST_CHARACTERS) {
-            return true;
-        }
         List<List<String>> phrases = phrases();
         return phrases.size() > MOST || phrases.stream().mapToInt(List::size).sum() > MOST_TERMS;
     }

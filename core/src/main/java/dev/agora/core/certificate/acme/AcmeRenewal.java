@@ -31,6 +31,7 @@ import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
 import org.shredzone.acme4j.exception.AcmeNetworkException;
 import org.shredzone.acme4j.exception.AcmeProtocolException;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.shredzone.acme4j.exception.AcmeServerException;
 import org.shredzone.acme4j.exception.AcmeUnauthorizedException;
 import org.slf4j.Logger;
@@ -240,12 +241,12 @@ public final class AcmeRenewal implements Task.Work {
                         isSecondTry = state.setback().isPresent();
                         return order;
                     }
-                } catch (AcmeNetworkException unreachable) {
-                    throw unreachable;
+                } catch (AcmeNetworkException | AcmeRateLimitedException untold) {
+                    throw untold;
                 } catch (AcmeException
                         | AcmeProtocolException forgotten) { // Also a bare 404, which says nothing of a problem.
                     if (AcmeServer.isBusy(forgotten)) {
-                        isSecondTry = state.setback().isPresent();
+                        isSecondTry = state.setback().isPresent(); // The server may fail on this order for ever.
                         throw forgotten;
                     }
                     log.debug("order {} is begun anew: {}", begun.get().url(), forgotten.getMessage());

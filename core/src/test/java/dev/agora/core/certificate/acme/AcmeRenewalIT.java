@@ -45,8 +45,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orders at a real ACME server, Debian's pebble, which looks at real ports. */
 class AcmeRenewalIT {
@@ -155,8 +155,8 @@ class AcmeRenewalIT {
 
     /** The server may have issued that order's certificate, and counts it. */
     @ParameterizedTest
-    @ValueSource(strings = {"rateLimited", "serverInternal"})
-    void keepsAnOrderAboutWhichTheServerCannotTellForNow(String problem) throws Exception {
+    @CsvSource({"rateLimited, true", "serverInternal, false"})
+    void keepsAnOrderAboutWhichTheServerCannotTellForNow(String problem, boolean hasFailedBefore) throws Exception {
         var busy = com.sun.net.httpserver.HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         busy.createContext("/", exchange -> {
             exchange.getResponseHeaders().set("Content-Type", "application/problem+json");
@@ -169,7 +169,9 @@ class AcmeRenewalIT {
         open.add(() -> busy.stop(0));
         String url = "http://127.0.0.1:" + busy.getAddress().getPort() + "/order";
         var order = new AcmeState.OpenOrder(pebble.directory(), url, List.of("example.org"), AcmeKey.create());
-        node.write(memory.store(AcmeState.NONE.withOrder(order)));
+        AcmeState begun = AcmeState.NONE.withOrder(order);
+        Setback past = new Setback(1, Instant.EPOCH, Instant.EPOCH, "no answer");
+        node.write(memory.store(hasFailedBefore ? begun.failed(past, 0) : begun));
 
         assertThatThrownBy(() -> run(Challenge.HTTP_01, UnaryOperator.identity(), "example.org"))
                 .hasMessageContaining("come back later");

@@ -135,7 +135,7 @@ final class FilterReader {
         Words words = new Words(field, text(value));
         if (words.areTooMany()) {
             throw unsupported("a search has at most " + Words.MOST + " words, or " + Words.MOST_TERMS
-                    + " with those in phrases, and " + Words.MOST_CHARACTERS + " characters: leave some out");
+                    + " with those in phrases: leave some out");
         }
         return new EmailFilter.HasWords(words);
     }
