@@ -13,6 +13,8 @@ import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Places;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.search.FoundEmails;
 import dev.agora.core.store.LostPositions;
 import dev.agora.core.store.MailReads;
@@ -37,6 +39,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -58,6 +61,9 @@ public final class ReplicatedMail implements MailService {
     private final Bodies bodies;
     private final RecentMarks recent;
     private final Supplier<Optional<String>> noSpace;
+
+    /** One change wakes all idle sessions of an account, and each may read megabytes before they are counted. The others wait here, and leave the processors free. */
+    private final Places changeReads = new Places(2);
 
     /** Reads from {@code store}, writes by {@code writer}; {@code noSpace} says why the disks have no room for new mail, if so. */
     public ReplicatedMail(Store store, OperationWriter writer, Bodies bodies, Supplier<Optional<String>> noSpace) {
@@ -177,23 +183,30 @@ public final class ReplicatedMail implements MailService {
             MessageReads messages = reads.messages(account);
             List<MessageRow> changed = new ArrayList<>();
             Position[] reached = {cursor.reached()};
-            messages.changedSince(cursor.reached(), known, email -> {
-                reached[0] = email.changes().last();
-                email.in(mailbox)
-                        .filter(place -> email.modSeq(mailbox).isAfter(cursor.since()))
-                        .ifPresent(place -> changed.add(MessagePortions.row(mailbox, place.uid(), email)));
-                return changed.size() < MessagePortions.PORTION;
-            });
-            boolean isComplete = changed.size() < MessagePortions.PORTION;
-            Position upTo = isComplete ? now : reached[0];
-            return new MailboxChanges(
-                    info,
-                    upTo,
-                    isComplete,
-                    messages.uids(mailbox, Bit.PRESENT, uidNext),
-                    messages.vanished(mailbox, cursor.reached(), upTo),
-                    changed,
-                    found.keywords());
+            Semaphore places = changeReads.of(account);
+            places.acquireUninterruptibly(); // Within the read, which holds no place while it looks for a replica.
+            try {
+                messages.changedSince(cursor.reached(), known, email -> {
+                    Turns.next();
+                    reached[0] = email.changes().last();
+                    email.in(mailbox)
+                            .filter(place -> email.modSeq(mailbox).isAfter(cursor.since()))
+                            .ifPresent(place -> changed.add(MessagePortions.row(mailbox, place.uid(), email)));
+                    return changed.size() < MessagePortions.PORTION;
+                });
+                boolean isComplete = changed.size() < MessagePortions.PORTION;
+                Position upTo = isComplete ? now : reached[0];
+                return new MailboxChanges(
+                        info,
+                        upTo,
+                        isComplete,
+                        messages.uids(mailbox, Bit.PRESENT, uidNext),
+                        messages.vanished(mailbox, cursor.reached(), upTo),
+                        changed,
+                        found.keywords());
+            } finally {
+                places.release();
+            }
         }));
     }
 

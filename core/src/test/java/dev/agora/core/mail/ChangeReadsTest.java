@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.row.Table;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,9 +27,15 @@ class ChangeReadsTest {
     @Test
     void twoOfEachAccountAreUnderWay(@TempDir Path folder) {
         try (SingleNodeMail node = new SingleNodeMail(folder)) {
-            node.counted.afterRead = _ -> {
-                begun.incrementAndGet();
-                mayEnd.join();
+            for (int account = 1; account <= 2; account++) {
+                node.write(new Command.CreateAccount(account + "@example.org", "hash"));
+                node.fill(new AccountId(account), 1, _ -> "\r\nx");
+            }
+            node.counted.beforeScan = table -> {
+                if (table == Table.CHANGES) {
+                    begun.incrementAndGet();
+                    mayEnd.join();
+                }
             };
             List<CompletableFuture<Void>> reads = Stream.of(1, 1, 1, 1, 1, 2)
                     .map(account -> read(node, account))

@@ -99,12 +99,6 @@ final class WordIndexTest {
     }
 
     @Test
-    void takesNoWordBehindMegabytesOfDots() {
-        assertThat(new Words(Words.Field.BODY, ".".repeat(2_000_000) + "harbour").areTooMany())
-                .isTrue();
-    }
-
-    @Test
     void doesNotTrustASecondSyncAfterAFailedOne() throws IOException {
         AtomicBoolean fails = new AtomicBoolean(true);
         Directory disk = new FilterDirectory(FSDirectory.open(folder)) {

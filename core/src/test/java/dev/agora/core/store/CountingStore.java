@@ -15,6 +15,9 @@ public final class CountingStore implements Store {
     /** Is given the result of each read, before its reader is. */
     public volatile Consumer<Object> afterRead = _ -> {};
 
+    /** Is told of each scan, before it begins. */
+    public volatile Consumer<Table> beforeScan = _ -> {};
+
     /** While set, each read runs twice, as on a front end whose replica has died. */
     public volatile boolean repeatsReads;
 
@@ -96,6 +99,7 @@ public final class CountingStore implements Store {
 
         @Override
         public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
+            beforeScan.accept(table);
             scans.incrementAndGet();
             calls.incrementAndGet();
             state.scan(table, from, to, (key, value) -> {
