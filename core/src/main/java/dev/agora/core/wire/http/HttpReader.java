@@ -138,7 +138,7 @@ final class HttpReader implements AutoCloseable {
         QueryStringDecoder target = new QueryStringDecoder(uri, StandardCharsets.UTF_8, true, MOST_PARAMETERS);
         Map<String, String> query = new HashMap<>();
         try {
-            target.parameters().forEach((name, values) -> query.put(name, values.getLast()));
+            target.parameters().forEach((name, values) -> query.put(name, String.join(",", values)));
         } catch (IllegalArgumentException malformed) {
             taker.unacceptable(400, "the query is not percent-encoded: " + malformed.getMessage());
             return;

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  *
  * @param method in capitals, {@code GET}
  * @param path as it was sent, percent-encoding left as it is, without the query
- * @param query parameters, decoded; of one given twice the last value
+ * @param query parameters, decoded; the values of a repeated one are joined by commas
  * @param fields header fields, names without regard to case
  */
 public record HttpRequest(

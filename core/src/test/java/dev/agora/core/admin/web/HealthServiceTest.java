@@ -76,6 +76,7 @@ final class HealthServiceTest {
             value = {
                 "space | 200 | the disk is full",
                 "store,space | 200 | the disk is full",
+                "space&exclude=store | 200 | the disk is full",
                 "store | 503 | the disk is full",
                 "spcae | 400 | give some of store,clock,space"
             })
