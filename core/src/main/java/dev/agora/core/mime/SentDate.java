@@ -47,6 +47,9 @@ public final class SentDate {
         }
         int month = MailDates.month(matcher.group(2));
         int year = Integer.parseInt(matcher.group(3));
+        if (year < 1000 && matcher.group(3).length() == 4) {
+            return Optional.empty(); // Programs write the year 0001 for a date that was never set.
+        }
         // RFC 5322 §4.3: two digits below 50 are of this century, others up to three of the last.
         int full = year >= 1000 ? year : year < 50 ? year + 2000 : year + 1900;
         try {

@@ -33,4 +33,10 @@ final class UsualDateTest {
     void readsWhatScriptsAndOldArchivesWrite(String field) {
         assertThat(SentDate.instant(field)).contains(Instant.parse("2026-01-05T10:00:00Z"));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Mon, 01 Jan 0001 00:00:00 +0000", "Mon Jan  1 00:00:00 0001"})
+    void takesADateThatWasNeverSetForNone(String field) {
+        assertThat(SentDate.instant(field)).isEmpty();
+    }
 }
