@@ -245,7 +245,7 @@ public final class AcmeRenewal implements Task.Work {
                     throw untold;
                 } catch (AcmeException
                         | AcmeProtocolException forgotten) { // Also a bare 404, which says nothing of a problem.
-                    if (AcmeServer.isBusy(forgotten)) {
+                    if (AcmeServer.isInternalError(forgotten)) {
                         isSecondTry = state.setback().isPresent(); // The server may fail on this order for ever.
                         throw forgotten;
                     }
@@ -265,10 +265,9 @@ public final class AcmeRenewal implements Task.Work {
             if (replaced.isPresent() && server.suggestsRenewals()) {
                 try {
                     return builder(login).replaces(replaced.get().own()).create();
-                } catch (AcmeServerException refused) {
-                    if (AcmeServer.isBusy(refused)) {
-                        throw refused;
-                    }
+                } catch (AcmeRateLimitedException limited) {
+                    throw limited;
+                } catch (AcmeServerException refused) { // Some call an unknown certificate an internal error.
                     log.info("the order is made without a word on the certificate before: {}", refused.getMessage());
                 }
             }

@@ -174,11 +174,10 @@ final class AcmeServer implements AutoCloseable {
         }
     }
 
-    /** Whether the server refuses for now, which says nothing about what it was asked (RFC 8555 §6.7). */
-    static boolean isBusy(Exception failed) {
-        return failed instanceof AcmeRateLimitedException
-                || (failed instanceof AcmeServerException refused
-                        && refused.getType().equals(SERVER_INTERNAL));
+    /** Whether the server blames itself, which says nothing about what it was asked (RFC 8555 §6.7). */
+    static boolean isInternalError(Exception failed) {
+        return failed instanceof AcmeServerException refused
+                && refused.getType().equals(SERVER_INTERNAL);
     }
 
     /** Says what an error of the library means. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchException;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.acme.AcmeServer.Told;
@@ -23,10 +24,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -208,6 +211,52 @@ class AcmeServerTest {
             assertThatThrownBy(() -> task.work().run(new Tenure(node.writer, command -> command)))
                     .hasMessageContaining("gave up the order");
         }
+    }
+
+    /** A server that has lost its records may call that an internal error, and would do so until the certificate has expired. */
+    @Test
+    void ordersAnewWhenTheCertificateBeforeIsUnknown(@TempDir Path folder) throws Exception {
+        String all = url("/forgetful");
+        documents.put(
+                "/directory",
+                "{\"newNonce\":\"%s\",\"newAccount\":\"%<s\",\"newOrder\":\"%<s\",\"renewalInfo\":\"%<s\"}"
+                        .formatted(all));
+        List<Boolean> replacing = new CopyOnWriteArrayList<>();
+        http.createContext("/forgetful", exchange -> {
+            String signed = new ObjectMapper()
+                    .readTree(exchange.getRequestBody())
+                    .path("payload")
+                    .asText();
+            String asked = new String(Base64.getUrlDecoder().decode(signed), StandardCharsets.UTF_8);
+            boolean fails = asked.contains("replaces");
+            if (asked.contains("identifiers")) {
+                replacing.add(fails);
+            }
+            exchange.getResponseHeaders().set("Content-Type", fails ? "application/problem+json" : "application/json");
+            exchange.getResponseHeaders().set("Replay-Nonce", "bm9uY2U");
+            exchange.getResponseHeaders().set("Location", all);
+            boolean hasBody = exchange.getRequestMethod().equals("POST");
+            exchange.sendResponseHeaders(fails ? 500 : 200, hasBody ? 0 : -1);
+            if (hasBody) {
+                String body = "{\"status\":\"invalid\",\"type\":\"urn:ietf:params:acme:error:serverInternal\"}";
+                exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+            }
+            exchange.close();
+        });
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            AcmeRenewal.Parts parts = TestAcme.parts(node);
+            KeyedChain before = chain();
+            parts.stored().succeeding(before, _ -> false).forEach(node::write);
+            var issued = new AcmeState.Issued(
+                    url("/directory"), before.fingerprint(), Suggestion.first(before, Instant.now()));
+            Setback past = new Setback(1, Instant.EPOCH, Instant.EPOCH, "no answer");
+            node.write(parts.memory().store(AcmeState.NONE.succeeded(issued, 0).failed(past, 0)));
+            Task task = AcmeRenewal.task(settings, parts);
+
+            assertThatThrownBy(() -> task.work().run(new Tenure(node.writer, command -> command)))
+                    .hasMessageContaining("gave up the order");
+        }
+        assertThat(replacing).containsExactly(true, false);
     }
 
     private static KeyedChain chain() {
