@@ -246,7 +246,7 @@ public final class RemoteStore implements Store, AutoCloseable {
         threads.shutdownNow();
     }
 
-    /** This node let its snapshot wait too long, as in a pause of the process. The replica is sound, and the read begins again. */
+    /** A snapshot has waited too long, as in a pause of the process or for a place. The read begins again, and no replica is blamed for that. */
     private static final class SnapshotExpiredException extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
@@ -259,12 +259,18 @@ public final class RemoteStore implements Store, AutoCloseable {
         /** Published to the lane that keeps it alive. */
         private volatile long askedNanos = ticker.nanos();
 
+        /** Set by another read that has asked the same replica later, and waited in vain. */
+        private volatile boolean isAbandoned;
+
         Snapshot(NodeId node, long name) {
             this.node = node;
             this.name = name;
         }
 
         ReadAnswer call(ReadRequest.Builder request) {
+            if (isAbandoned) {
+                throw new SnapshotExpiredException();
+            }
             request.setRead(name);
             if (open.add(this)) {
                 request.setLeast(least.get().toRecord()).setTip(tip);
@@ -277,8 +283,7 @@ public final class RemoteStore implements Store, AutoCloseable {
             }
             long before = askedNanos;
             askedNanos = ticker.nanos();
-            ReadAnswer answer = parse(
-                    RemoteStore.this.call(node, ReadServer.READ, request.build().toByteArray(), timeout));
+            ReadAnswer answer = parse(send(request.build()));
             if (answer.getKind() == ReadAnswer.Kind.OVER && askedNanos - before > timeout.toNanos() / 2) {
                 throw new SnapshotExpiredException();
             }
@@ -297,6 +302,20 @@ public final class RemoteStore implements Store, AutoCloseable {
             }
             saw(Place.of(answer.getPlace()));
             return answer;
+        }
+
+        /** Reads that wait for a place would else each wait for a frozen replica, one after the other. */
+        private byte[] send(ReadRequest request) {
+            try {
+                return RemoteStore.this.call(node, ReadServer.READ, request.toByteArray(), timeout);
+            } catch (ReplicaLostException lost) {
+                if (ticker.nanos() - askedNanos > timeout.toNanos() / 2) {
+                    open.stream()
+                            .filter(other -> other.node.equals(node) && other.askedNanos - askedNanos < 0)
+                            .forEach(other -> other.isAbandoned = true);
+                }
+                throw lost;
+            }
         }
 
         private ReadAnswer parse(byte[] bytes) {

@@ -35,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -164,6 +165,29 @@ class RemoteStoreTest {
 
         assertThat(found).containsExactly("ada@example.org");
         assertThat(choice.failed).contains(new NodeId(1));
+    }
+
+    @Test
+    void asksNoReplicaThatFellSilentWhileTheReadWaited() {
+        bePatient();
+        AtomicLong nanos = new AtomicLong();
+        remote.close();
+        remote = new RemoteStore(choice, wire.of(SELF), LONG, nanos::incrementAndGet, 7);
+        first.write(new Command.CreateAccount("ada@example.org", "hash"));
+        second.log.submit(first.log.entries.getFirst());
+
+        List<String> found = remote.read(waiting -> {
+            waiting.hasAccounts();
+            wire.of(new NodeId(1)).serve(ReadServer.READ, (_, _) -> {
+                nanos.addAndGet(LONG.toNanos());
+                throw new RpcException(RpcException.Kind.UNKNOWN, "no answer in time", null);
+            });
+            var _ = remote.read(MailReads::hasAccounts);
+            return waiting.ofEachAccount(StoredAccount::address);
+        });
+
+        assertThat(found).containsExactly("ada@example.org");
+        assertThat(choice.failed).containsExactly(new NodeId(1));
     }
 
     @Test
