@@ -192,7 +192,7 @@ public final class PasswordLogins implements Authenticator {
      */
     boolean isAwaited(String name, boolean mayBeAppPassword) {
         return store.read(reads -> (isImportDue.getAsBoolean() || reads.isRestoring())
-                && (mayBeAppPassword || reads.account(LinearText.lower(name)).isEmpty()));
+                && (mayBeAppPassword || named(reads, name).isEmpty()));
     }
 
     /** Devices go on logging in while their accounts are awaited. That must cost them neither their password nor their address. */
@@ -219,7 +219,17 @@ public final class PasswordLogins implements Authenticator {
     }
 
     Optional<StoredAccount> usable(String name) {
-        return store.read(reads -> reads.account(LinearText.lower(name))).filter(account -> !account.isDisabled());
+        return store.read(reads -> named(reads, name)).filter(account -> !account.isDisabled());
+    }
+
+    /** A name without the differences in its letters that a login passes over, so that they cost no further hash. */
+    static String plain(String name) {
+        return LinearText.undotted(LinearText.composed(LinearText.lower(name)));
+    }
+
+    /** A user logs in by each spelling that gets her mail: keyboards and mail programs choose it for her. */
+    private static Optional<StoredAccount> named(MailReads reads, String name) {
+        return reads.recipient(LinearText.lower(name));
     }
 
     /**
@@ -229,7 +239,7 @@ public final class PasswordLogins implements Authenticator {
     private record Candidate(LoginOutcome.Accepted login, String hash, boolean isAppPassword) {}
 
     private Optional<Candidate> candidate(String name, String password) {
-        return store.read(reads -> reads.account(LinearText.lower(name))
+        return store.read(reads -> named(reads, name)
                 .filter(account -> !account.isDisabled())
                 .map(account -> AppSecret.credential(reads, account.id(), password)
                         .map(credential -> new Candidate(accepted(account, credential), credential, true))
@@ -332,7 +342,7 @@ public final class PasswordLogins implements Authenticator {
     private String cacheKey(String name, String password, String hash) {
         MessageDigest digest = Sha256.begin();
         digest.update(secret);
-        for (String part : List.of(LinearText.lower(name), hash, password)) {
+        for (String part : List.of(plain(name), hash, password)) {
             byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
             digest.update((byte) (bytes.length >>> 8));
             digest.update((byte) bytes.length);

@@ -1,8 +1,8 @@
 package dev.agora.core.security;
 
 import dev.agora.core.crypto.ClusterKey;
+import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.Freshness;
-import dev.agora.core.model.LinearText;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.store.row.StoredAccount;
 import java.net.InetAddress;
@@ -20,10 +20,18 @@ public record StoredScram(PasswordLogins logins, Supplier<ClusterKey> key) imple
     @Override
     public Salting salting(String name) {
         var _ = logins.freshness(); // Should this fail, the salt may be old, and verify says so.
-        byte[] invented = ScramVerifier.hmac(key.get().derive("SCRAM salts", ClusterKey.BYTES), LinearText.lower(name));
+        byte[] invented = ScramVerifier.hmac(key.get().derive("SCRAM salts", ClusterKey.BYTES), inOneSpelling(name));
         return verifier(logins.usable(name))
                 .map(ScramVerifier::salting)
                 .orElseGet(() -> Salting.of(Arrays.copyOf(invented, PasswordHash.SALT_BYTES)));
+    }
+
+    /** All spellings of an account's name have one salt. So must those of a name without an account, or the salts would tell which is which. */
+    private static String inOneSpelling(String name) {
+        String plain = PasswordLogins.plain(name);
+        return DomainSpelling.other(plain)
+                .filter(other -> other.compareTo(plain) < 0)
+                .orElse(plain);
     }
 
     @Override

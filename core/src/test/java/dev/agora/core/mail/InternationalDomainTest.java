@@ -6,6 +6,7 @@ import dev.agora.core.mail.DeliveryService.Recipient;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.MailboxId;
+import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
 import java.nio.file.Path;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A domain has one spelling in Unicode and one in ASCII (RFC 5890 §2.3.2.1), and an MTA may send either. */
 class InternationalDomainTest {
@@ -67,6 +70,18 @@ class InternationalDomainTest {
         AccountId ipek = create("ipek@example.org");
 
         assertThat(owner("İpek@example.org")).isEqualTo(ipek);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"iğde@xn--bcher-kva.example", "ig\u0306de@bu\u0308cher.example", "İğde@bücher.example"})
+    void logsInByEachSpellingThatGetsMail(String name) {
+        var _ = node.accounts.add("iğde@bücher.example", "a password");
+
+        assertThat(node.logins.verify(name, "a password"))
+                .isInstanceOfSatisfying(
+                        LoginOutcome.Accepted.class,
+                        user -> assertThat(user.name()).isEqualTo("iğde@bücher.example"));
+        assertThat(node.logins.verify(name, "another")).isInstanceOf(LoginOutcome.Denied.class);
     }
 
     @Test

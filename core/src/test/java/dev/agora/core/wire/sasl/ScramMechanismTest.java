@@ -91,6 +91,17 @@ final class ScramMechanismTest {
         assertThat(scram.respond(LAST)).isEqualTo(new Step.Done(new LoginOutcome.Unavailable("no leader")));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"iğde@xn--bcher-kva.example", "ig\u0306de@bu\u0308cher.example", "İğde@bücher.example"})
+    void givesAllSpellingsOneSaltWithAndWithoutAnAccount(String name) {
+        ScramLogins.Salting invented = logins.salting("iğde@bücher.example");
+        assertThat(logins.salting(name)).isEqualTo(invented);
+
+        node.write(new Command.CreateAccount("iğde@bücher.example", PENCIL));
+
+        assertThat(logins.salting(name)).isEqualTo(logins.salting("user")).isNotEqualTo(invented);
+    }
+
     @Test
     void answersForANameWithoutAccountAsForAnyOther() {
         PasswordLogins.Policy keeping = new PasswordLogins.Policy(() -> false, true);
