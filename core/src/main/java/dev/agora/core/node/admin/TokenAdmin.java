@@ -62,7 +62,8 @@ public record TokenAdmin(
                 : named;
         LoginOutcome.Accepted user = vouchWithRole(address);
         if (!user.name().equals(LinearText.lower(address))) {
-            throw new AdminException(address + " is an alias of " + user.name() + ": name the account itself");
+            throw new AdminException(address + " is an alias of " + user.name()
+                    + ", or another spelling of it: name the account itself");
         }
         String token = signIn.link(user.account(), user.credential());
         return JSON.objectNode().put("address", address).put("url", url + "#sign-in=" + token);

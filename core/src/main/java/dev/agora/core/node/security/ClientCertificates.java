@@ -7,6 +7,7 @@ import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.StoredCertificate;
 import dev.agora.core.certificate.StoredCertificates;
 import dev.agora.core.certificate.WatchedFiles;
+import dev.agora.core.config.EditedFile;
 import dev.agora.core.config.TlsFiles;
 import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.event.ClusterEvent;
@@ -21,6 +22,7 @@ import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.net.PemTlsContext;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -139,11 +141,15 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
         }
     }
 
+    /** Advises new files only when the node's own are damaged or gone: another error may pass, and clients remember the certificate. */
     private static String refusal(TlsFiles files, Exception cause) {
+        boolean isLost = cause instanceof IllegalArgumentException
+                || cause instanceof NoSuchFileException
+                || cause instanceof EditedFile.NotUtf8Exception;
         return "the certificate in " + files.certificate() + " with the key in " + files.key() + " cannot be used: "
                 + cause.getMessage()
-                + (files.certificate().endsWith(ClientTls.CERTIFICATE)
-                        ? "; or remove both, and the node makes new ones"
+                + (isLost && files.certificate().endsWith(ClientTls.CERTIFICATE)
+                        ? "; or remove both and restart: the node makes new ones"
                         : "");
     }
 
@@ -317,7 +323,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
             lookAtFiles();
             fileProblem = Optional.empty();
         } catch (IOException | IllegalArgumentException unusable) {
-            String problem = refusal(paths, unusable) + "; the certificate before stays until these files are mended";
+            String problem = refusal(paths, unusable) + "; the certificate before stays until these files can be used";
             fileProblem = Optional.of(problem);
             say(problem);
         }

@@ -43,7 +43,7 @@ public final class ProgressWatch implements AutoCloseable {
             + " s or more although its log holds committed ones, so clients cannot read here; look at the device under data.path, and restart the node if the device works";
     private static final String UNAPPLIED = "it applies none of the entries that are committed, so it answers no write";
     private static final String UNCONFIRMED =
-            "the other voters answer its heartbeats and confirm no entry; look at their disks and stores, and whether large packets reach them (MTU)";
+            "the other voters answer its heartbeats and confirm no entry; look at the network to them (bandwidth, lost packets, MTU) and at their disks and stores";
 
     private final RatisLog ratis;
     private final RatisGroup group;

@@ -1,6 +1,7 @@
 package dev.agora.core.node.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.TlsFiles;
@@ -52,6 +53,25 @@ class ClientTlsTest {
         String first = Files.readString(start().certificate());
 
         assertThat(start().certificate()).hasContent(first);
+    }
+
+    @Test
+    void isToBeRemovedWhenItIsDamaged() throws IOException {
+        TlsFiles files = start();
+        Files.writeString(files.key(), "nothing");
+
+        assertThatThrownBy(() -> ClientCertificates.require(files)).hasMessageContaining("remove both and restart");
+    }
+
+    @Test
+    void isNotToBeRemovedWhenAReadFails() throws IOException {
+        TlsFiles files = start();
+        Files.delete(files.key());
+        Files.createDirectory(files.key()); // It fails as a node without descriptors does.
+
+        assertThatThrownBy(() -> ClientCertificates.require(files))
+                .hasMessageContaining("cannot be used")
+                .hasMessageNotContaining("remove");
     }
 
     @ParameterizedTest
