@@ -136,7 +136,7 @@ final class Attempt implements ErrorListener, ConnectionListener {
 
     /** The connection ended under the client. */
     void ended(Exception failure) {
-        note(failure);
+        exceptionOccurred(null, failure);
         synchronized (this) {
             Thread waiting = connecting;
             if (waiting != null) {
@@ -146,17 +146,13 @@ final class Attempt implements ErrorListener, ConnectionListener {
         }
     }
 
-    private void note(Exception failure) {
+    @Override
+    public void exceptionOccurred(@Nullable Connection conn, Exception failure) {
         failures.addFirst(failure);
         while (failures.size() > KEPT) {
             failures.pollLast();
         }
         LOG.debug("{}: {}", address, failure.toString());
-    }
-
-    @Override
-    public void exceptionOccurred(Connection conn, Exception exp) {
-        note(exp);
     }
 
     @Override

@@ -145,8 +145,7 @@ final class NatsDialler implements Dialler {
                 .servers(numeric(attempt.address()))
                 .connectionName("agora-node-" + context.nodeId())
                 .connectionTimeout(settings.timeouts().connection())
-                // Each link is probed and dialled anew here: the client's own reconnect loses payloads without saying
-                // which.
+                // Each link is probed and dialled anew here: the client's own reconnect loses payloads silently.
                 .maxReconnects(0)
                 .pingInterval(Duration.ZERO)
                 .maxPingsOut(0)
@@ -163,6 +162,9 @@ final class NatsDialler implements Dialler {
                 .connectionListener(attempt);
         if (settings.noEcho()) {
             options.noEcho();
+        }
+        if (settings.tlsFirst()) {
+            options.tlsFirst();
         }
         settings.tls().ifPresent(options::sslContext);
         settings.login().told().accept(options);

@@ -11,6 +11,7 @@ import dev.agora.spi.support.Failures;
 import dev.agora.spi.support.PortProbe;
 import dev.agora.spi.support.PortProbe.Finding;
 import io.nats.client.AuthenticationException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -49,13 +50,12 @@ final class NatsErrors {
                     "TLS_NOT_OFFERED",
                     where + " offers no TLS but useTls is true; configure tls on the server or set useTls to false");
         }
-        List<CoordinatorException> known = all.stream()
+        if (settings.tlsFirst() && said.contains("unrecognized SSL message")) {
+            return config("TLS_NOT_FIRST", where + " greets in the clear; set tlsFirst to false, and useTls to true");
+        }
+        return all.stream()
                 .flatMap(failure -> Failures.connecting(failure, where).stream())
-                .toList();
-        return known.stream()
-                .filter(failure -> failure.kind() == Kind.CONFIG)
-                .findFirst()
-                .or(() -> known.stream().findFirst())
+                .min(Comparator.comparing(failure -> failure.kind() != Kind.CONFIG))
                 .orElseGet(() -> unclear(attempt, said, where, settings));
     }
 
@@ -74,7 +74,7 @@ final class NatsErrors {
                 "accepts the connection and closes it; " + CLIENT_PORT + "? Else see the server's log";
             case Finding.Silent() ->
                 "accepts the connection and says nothing within " + late + "; " + CLIENT_PORT
-                        + ", does the server run, and is its tls.handshake_first false or auto?";
+                        + ", does the server run, and if it has tls.handshake_first, is tlsFirst true?";
             case Finding.Speaking _ ->
                 "greets and does not take the connection ("
                         + Failures.bounded(Objects.requireNonNullElse(attempt.serverError(), said))
@@ -90,14 +90,12 @@ final class NatsErrors {
     static CoordinatorException ended(Attempt attempt, NatsSettings settings) {
         String refused = attempt.subscribeRefused();
         String said = refused == null ? attempt.serverError() : refused;
+        long silence = settings.timeouts().silence().toMillis();
+        String why =
+                said == null ? "it was closed, or silent for " + silence + " ms" : "the server said '" + said + "'";
         return passing(
                 "NOT_CONNECTED",
-                "the connection to NATS server " + attempt.address() + " ended: "
-                        + (said == null
-                                ? "it was closed, or silent for "
-                                        + settings.timeouts().silence().toMillis() + " ms"
-                                : "the server said '" + said + "'")
-                        + "; it is dialled again");
+                "the connection to NATS server " + attempt.address() + " ended: " + why + "; it is dialled again");
     }
 
     /** The server does not let this node use the topic. */

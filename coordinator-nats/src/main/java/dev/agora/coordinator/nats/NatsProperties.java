@@ -55,6 +55,7 @@ final class NatsProperties {
                     "noEcho", true, "Whether the server keeps a node's own payloads from it; false only for tracing"),
             PropertySpec.flag(
                     "useTls", false, "Whether the connection is encrypted and the server's certificate is checked"),
+            PropertySpec.flag("tlsFirst", false, "As useTls, for a server with tls.handshake_first or a TLS proxy"),
             PropertySpec.text("authUsername", "User name; with authSecret as its password"),
             PropertySpec.text("authSecret", "Password of authUsername; without a user name, the token")
                     .asSecret(),

@@ -22,6 +22,7 @@ import javax.net.ssl.SSLContext;
  * @param noEcho whether own payloads stay away
  * @param login how this node says who it is
  * @param tls empty for a connection in the clear
+ * @param tlsFirst whether TLS begins before the server's greeting
  */
 record NatsSettings(
         List<ServerAddress> addresses,
@@ -31,7 +32,8 @@ record NatsSettings(
         int readBuffer,
         boolean noEcho,
         Login login,
-        Optional<SSLContext> tls) {
+        Optional<SSLContext> tls,
+        boolean tlsFirst) {
     private static final int DEFAULT_PORT = 4222;
 
     /** Durations: connecting to one server, the answer to a publish, the bound for finding a dead connection. */
@@ -49,7 +51,7 @@ record NatsSettings(
     }
 
     static NatsSettings of(CoordinatorSettings settings) {
-        boolean useTls = settings.flag("useTls");
+        boolean useTls = settings.flag("useTls") || settings.flag("tlsFirst");
         List<String> problems = new ArrayList<>(ClientTls.problems(settings, useTls, "set useTls to true"));
         boolean user = settings.given("authUsername").isPresent();
         boolean secret = settings.given("authSecret").isPresent();
@@ -73,6 +75,7 @@ record NatsSettings(
                 settings.count("capacityReadBuffer"),
                 settings.flag("noEcho"),
                 Login.of(settings),
-                useTls ? Optional.of(ClientTls.of(settings).context()) : Optional.empty());
+                useTls ? Optional.of(ClientTls.of(settings).context()) : Optional.empty(),
+                settings.flag("tlsFirst"));
     }
 }

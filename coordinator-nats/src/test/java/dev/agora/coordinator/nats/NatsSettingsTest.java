@@ -123,7 +123,7 @@ class NatsSettingsTest {
                 .hasMessageContainingAll(words);
     }
 
-    private static NatsSettings of(Map<String, String> given) {
+    static NatsSettings of(Map<String, String> given) {
         return NatsSettings.of(CoordinatorSettings.of(NatsProperties.TABLE, given));
     }
 }

@@ -66,7 +66,7 @@ class OtherServerTest {
     @Test
     void aPortThatSaysNothingIsToldSo() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            assertDown(silent, "says nothing within 1000 ms", "client port of a NATS server", "4222");
+            assertDown(silent, "says nothing within 1000 ms", "client port of a NATS server", "4222", "tlsFirst");
         }
     }
 

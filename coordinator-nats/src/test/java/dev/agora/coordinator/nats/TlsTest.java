@@ -150,6 +150,29 @@ class TlsTest {
         }
     }
 
+    /** Debian's server is older than {@code tls.handshake_first}; a proxy that ends TLS looks the same to a client. */
+    @Test
+    void tlsFirstReachesAServerThatGreetsOnlyAfterTheHandshake() throws Exception {
+        try (NatsServer server = NatsServer.running("");
+                TlsProxy proxy = new TlsProxy(serverMaterial, server.port())) {
+            Map<String, String> first =
+                    Map.of("addresses", "127.0.0.1:" + proxy.port(), "tlsFirst", "true", "tlsCa", client.trustedPem());
+
+            assertThat(Nodes.publish(nodes.started(first).coordinator(), "small"))
+                    .succeedsWithin(Nodes.PATIENCE);
+            assertThat(nodes.refused(with(first, "addresses", "localhost:" + proxy.port())))
+                    .hasMessageContaining("connect by a name it is made out to");
+        }
+    }
+
+    @Test
+    void tlsFirstIsRefusedWhereTheServerGreetsInTheClear() throws Exception {
+        try (NatsServer server = running(false)) {
+            assertThat(nodes.refused(Map.of("addresses", server.address(), "tlsFirst", "true")))
+                    .hasMessageContaining("set tlsFirst to false");
+        }
+    }
+
     @Test
     void materialThatCannotBeUsedIsRefusedWithoutShowingTheKey() throws Exception {
         String other = authority.issue("other").privateKeyPem();
