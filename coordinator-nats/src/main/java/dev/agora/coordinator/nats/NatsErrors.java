@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the client library's errors into messages for an operator. */
 final class NatsErrors {
-    private static final String CLIENT_PORT = "is this the client port of a NATS server, usually 4222";
+    private static final String CLIENT_PORT =
+            "is this the client port of a NATS server, usually 4222? If it begins with TLS, set tlsFirst";
 
     private NatsErrors() {}
 
@@ -67,14 +68,13 @@ final class NatsErrors {
             return config(
                     "NOT_NATS",
                     where + " is no NATS server: it says '" + line
-                            + "'; set addresses to the client port, usually 4222 (8222 is the monitoring page)");
+                            + "'; set addresses to the client port, usually 4222 (8222 is the monitoring page). If it begins with TLS, set tlsFirst");
         }
         String seen = switch (finding) {
             case Finding.Closing() ->
-                "accepts the connection and closes it; " + CLIENT_PORT + "? Else see the server's log";
+                "accepts the connection and closes it; " + CLIENT_PORT + ". Else see the server's log";
             case Finding.Silent() ->
-                "accepts the connection and says nothing within " + late + "; " + CLIENT_PORT
-                        + ", does the server run, and if it has tls.handshake_first, is tlsFirst true?";
+                "accepts the connection and says nothing within " + late + "; " + CLIENT_PORT + ". Is it frozen?";
             case Finding.Speaking _ ->
                 "greets and does not take the connection ("
                         + Failures.bounded(Objects.requireNonNullElse(attempt.serverError(), said))

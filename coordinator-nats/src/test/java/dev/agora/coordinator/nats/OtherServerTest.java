@@ -51,7 +51,12 @@ class OtherServerTest {
     void aPortThatClosesAtOnceIsToldSo() throws Exception {
         try (ServerSocket closing = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> closeEach(closing, 0));
-            assertDown(closing, "accepts the connection and closes it", "client port of a NATS server", "4222");
+            assertDown(
+                    closing,
+                    "accepts the connection and closes it",
+                    "client port of a NATS server",
+                    "4222",
+                    "tlsFirst");
         }
     }
 

@@ -166,6 +166,17 @@ class TlsTest {
     }
 
     @Test
+    void aServerThatWaitsForTheHandshakeIsToldToNeedTlsFirst() throws Exception {
+        try (NatsServer server = NatsServer.running("");
+                TlsProxy proxy = new TlsProxy(serverMaterial, server.port())) {
+            CoordinatorException failure = nodes.refused(
+                    Map.of("addresses", "127.0.0.1:" + proxy.port(), "useTls", "true", "timeoutConnection", "500"));
+
+            assertThat(failure).hasMessageContaining("set tlsFirst");
+        }
+    }
+
+    @Test
     void tlsFirstIsRefusedWhereTheServerGreetsInTheClear() throws Exception {
         try (NatsServer server = running(false)) {
             assertThat(nodes.refused(Map.of("addresses", server.address(), "tlsFirst", "true")))
