@@ -42,7 +42,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -233,21 +232,30 @@ final class Imports implements AutoCloseable {
             throw new AdminException("this node cannot reach the others; 'agora cluster status' says why");
         }
         boolean wasUnfinished = store.read(MailReads::isRestoring);
-        if (wasUnfinished && !isNoted(_ -> Stream.empty())) {
-            throw new AdminException("the cluster takes no changes now: run this command again");
+        try {
+            if (wasUnfinished) {
+                note(_ -> Stream.empty());
+            }
+        } catch (IOException refused) {
+            throw new AdminException(String.valueOf(refused.getMessage()), refused);
         }
         return JsonNodeFactory.instance.objectNode().put("abandoned", wasUnfinished);
     }
 
+    /** Makes the next list of {@link #unfinished} jobs, or refuses to. */
+    private interface Change {
+        Stream<String> apply(Stream<String> jobs) throws IOException;
+    }
+
     /** Remembers in the cluster whose backups it is being given, so that an interrupted restore goes on. */
-    private void note(UnaryOperator<Stream<String>> change) throws IOException {
+    private void note(Change change) throws IOException {
         if (!isNoted(change)) {
             throw new IOException("the cluster takes no changes now: run the command again");
         }
     }
 
     /** Compares and swaps, for a restore on another node may begin or end at the same moment. */
-    private boolean isNoted(UnaryOperator<Stream<String>> change) {
+    private boolean isNoted(Change change) throws IOException {
         do {
             String state = store.read(reads -> SettingsState.of(reads.settings(MailReads.RESTORING)));
             String jobs = change.apply(unfinished().stream()).distinct().collect(Collectors.joining(","));
@@ -270,10 +278,21 @@ final class Imports implements AutoCloseable {
         note(jobs -> Stream.concat(jobs, Stream.of(MERGE + cluster)));
     }
 
-    /** The same for a restore, in place of an earlier one: an account that is added while the files arrive must not make all other addresses bounce. */
+    /**
+     * The same for a restore: an account that is added while the files arrive must not make all other addresses bounce.
+     *
+     * @throws IOException when that of another cluster's backup has begun, also on another node at this moment
+     */
     void expectRestore(ClusterId cluster) throws IOException {
-        note(jobs ->
-                Stream.concat(merges(jobs).filter(job -> !job.equals(MERGE + cluster)), Stream.of(cluster.toString())));
+        String own = cluster.toString();
+        note(jobs -> {
+            String first = beingRestored().orElse(own);
+            if (!first.equals(own)) {
+                throw new IOException("the restore of a backup of cluster " + first
+                        + " has begun meanwhile. Let that end, or give it up by 'agora restore --abandon'");
+            }
+            return Stream.concat(merges(jobs).filter(job -> !job.equals(MERGE + own)), Stream.of(own));
+        });
     }
 
     private static Stream<String> merges(Stream<String> jobs) {

@@ -27,8 +27,10 @@ import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ScramLogins;
 import dev.agora.core.security.StoredScram;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -134,6 +136,16 @@ class UnfinishedRestoreIT {
 
         var _ = imports.abandon(JsonNodeFactory.instance.objectNode());
         assertThat(imports.mayRestore(third)).isTrue();
+    }
+
+    @Test
+    void refusesARestoreThatAnotherNodeHasOvertaken() {
+        ClusterId third = new ClusterId(0, 3);
+        var note = new Command.PutSetting(MailReads.RESTORING, FORMER.toString().getBytes(StandardCharsets.US_ASCII));
+        node.log.before(Command.SwapSettings.class, () -> node.log.commitElsewhere(note));
+
+        assertThatThrownBy(() -> imports.expectRestore(third)).hasMessageContainingAll(FORMER.toString(), "--abandon");
+        assertThat(imports.beingRestored()).contains(FORMER.toString());
     }
 
     @Test
