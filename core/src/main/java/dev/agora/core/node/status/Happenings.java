@@ -110,10 +110,12 @@ public final class Happenings implements BusListener, AutoCloseable {
     private static String silence(Accusation accusation) {
         if (accusation.silence().isPresent()) {
             Silence silence = accusation.silence().get();
+            double seconds = silence.sinceSign().toMillis() / 1000.0;
+            if (silence.crashEvidence() && seconds < 1) { // Living nodes are silent for as long.
+                return "its connections broke";
+            }
             return "nothing was heard of it for %.1f s%s"
-                    .formatted(
-                            silence.sinceSign().toMillis() / 1000.0,
-                            silence.crashEvidence() ? ", and its connections broke" : "");
+                    .formatted(seconds, silence.crashEvidence() ? ", and its connections broke" : "");
         }
         return accusation.accusers().isEmpty()
                 ? "it is silent"

@@ -68,6 +68,17 @@ final class HappeningsTest {
     }
 
     @Test
+    void namesNoSilenceOfANodeThatHasJustCrashed() {
+        var silence = new Silence(0.1, 0, true, Duration.ofMillis(20), List.of(), 0);
+        Member suspect = new Member(MEMBER.id(), MEMBER.boot(), MemberState.SUSPECT, MEMBER.metadata());
+
+        happenings.moved(new MembershipEvent.StateMoved(
+                suspect, MemberState.ALIVE, "", new Accusation(List.of(new NodeId(9)), Optional.of(silence))));
+
+        assertThat(happenings.json().path(0).path("text").asText()).isEqualTo("does not answer: its connections broke");
+    }
+
+    @Test
     void tellsOfALeaderAndACoordinatorOnlyWhenTheyChange() {
         happenings.look();
         leader = Optional.of(new NodeId(7));
