@@ -1,5 +1,6 @@
 package dev.agora.core.admin;
 
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.UnknownOutcomeException;
 
 /** A command that failed in an expected way; the reason is one line for the operator. */
@@ -44,7 +45,7 @@ public final class AdminException extends Exception {
 
     /** The error for a change that failed so. */
     public static AdminException of(Exception failed) {
-        String reason = String.valueOf(failed.getMessage());
+        String reason = Causes.words(failed);
         return failed instanceof UnknownOutcomeException ? unknownOutcome(reason) : new AdminException(reason, failed);
     }
 

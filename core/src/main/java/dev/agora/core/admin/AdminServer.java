@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.wire.net.LineReader;
 import dev.agora.core.wire.net.LocalSocket;
@@ -167,7 +168,7 @@ public final class AdminServer implements AutoCloseable {
         } catch (AdminException refused) {
             return error(refused.reason());
         } catch (IOException failed) {
-            return error(String.valueOf(failed.getMessage()));
+            return error(Causes.words(failed));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return error("the node stops; whether '" + command + "' was done is not known");

@@ -9,6 +9,7 @@ import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.node.NodeAssembly;
 import dev.agora.core.node.RunningNode;
 import dev.agora.core.runtime.CarrierWatch;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.PosixProcess;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,6 @@ import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import picocli.CommandLine;
 
@@ -74,7 +74,7 @@ public final class Main {
             if (failed instanceof OutputClosedException) {
                 return ExitCode.OUTPUT_CLOSED;
             }
-            String reason = Objects.requireNonNullElse(failed.getMessage(), failed.toString());
+            String reason = Causes.words(failed);
             // It may name a user's file, and a terminal obeys control characters.
             environment.err().println("agora: " + reason.replaceAll("[\\p{Cc}&&[^\\n]]", "?"));
             return failed instanceof CommandFailure failure ? failure.exitCode() : ExitCode.FAILURE;

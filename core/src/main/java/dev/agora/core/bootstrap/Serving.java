@@ -8,10 +8,10 @@ import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.LogConfig;
 import dev.agora.core.node.RunningNode;
 import dev.agora.core.node.coordinator.CoordinatorCheck;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Deadline;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -93,8 +93,7 @@ final class Serving {
                 Thread.currentThread().interrupt();
                 throw new CommandFailure("interrupted while starting");
             } catch (Exception failed) {
-                String words = "the node does not start: "
-                        + Objects.requireNonNullElse(failed.getMessage(), failed.toString());
+                String words = "the node does not start: " + Causes.words(failed);
                 if (tried == tries) {
                     throw new CommandFailure(words);
                 }

@@ -1,5 +1,6 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,7 +37,7 @@ final class Epoch {
                 raise(Math.max(store.load(), reported) + 1);
             } catch (IOException failure) {
                 throw new UncheckedIOException(
-                        "the epoch of this start cannot be kept: " + failure.getMessage(), failure);
+                        "the epoch of this start cannot be kept: " + Causes.words(failure), failure);
             }
             log.info("bus: this start has epoch {}", present);
         }

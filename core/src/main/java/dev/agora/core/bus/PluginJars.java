@@ -1,5 +1,6 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.runtime.Causes;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorProvider;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class PluginJars {
                 load(new PluginClassLoader(jar, node), jar.toString());
             }
         } catch (IOException unreadable) {
-            broken.add(jar + " is no readable jar (" + unreadable.getMessage() + "); copy it there again");
+            broken.add(jar + " is no readable jar (" + Causes.words(unreadable) + "); copy it there again");
         }
     }
 

@@ -11,6 +11,7 @@ import dev.agora.core.raft.directory.DirectoryCheck;
 import dev.agora.core.raft.directory.KeyRingFile;
 import dev.agora.core.raft.directory.StrayData;
 import dev.agora.core.raft.peer.RpcPortCheck;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.OpenFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.rocks.RocksStore;
@@ -57,7 +58,7 @@ public final class StartChecks {
             try {
                 check.run();
             } catch (IOException | StoreException refused) {
-                problems.add(String.valueOf(refused.getMessage()));
+                problems.add(Causes.words(refused));
             }
         }
         return problems;
@@ -83,7 +84,7 @@ public final class StartChecks {
         try {
             LocalSocket.requireUsable(place);
         } catch (IOException refused) {
-            throw new IOException("imap.sasl-socket must name another path: " + refused.getMessage(), refused);
+            throw new IOException("imap.sasl-socket must name another path: " + Causes.words(refused), refused);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.agora.core.raft.recovery.Resolution;
 import dev.agora.core.raft.recovery.Resolver;
 import dev.agora.core.raft.recovery.Resolver.Heard;
 import dev.agora.core.raft.recovery.Standing;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wireformat.raft.FallbackRecord;
@@ -44,7 +45,7 @@ final class Fallback {
                 kept = Optional.of(FallbackRecord.parseFrom(CheckedFile.read(file, "remove it")));
             }
         } catch (IOException unreadable) {
-            log.warn("what was set aside can be imported, but not taken back: {}", unreadable.getMessage());
+            log.warn("what was set aside can be imported, but not taken back: {}", Causes.words(unreadable));
         }
         if (isInPlace()) {
             replica.doubts("it was set aside for a new epoch, and taken back");

@@ -26,6 +26,7 @@ import dev.agora.core.raft.recovery.Resolver;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.raft.replication.IncomingSnapshots;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
@@ -288,7 +289,7 @@ final class NodeDriver implements Joining.Hears {
                     directory.path(),
                     failure);
         }
-        return "waits for its replica, which does not open: " + failure.getMessage();
+        return "waits for its replica, which does not open: " + Causes.words(failure);
     }
 
     private void abstains(String reason) {
@@ -312,7 +313,7 @@ final class NodeDriver implements Joining.Hears {
         try {
             SetAside.order(directory.path(), cluster, reason, () -> now);
         } catch (IOException failure) {
-            waits("cannot set its replica aside (" + reason + "), it is tried again: " + failure.getMessage());
+            waits("cannot set its replica aside (" + reason + "), it is tried again: " + Causes.words(failure));
             return;
         }
         arrival.outside();
@@ -342,7 +343,7 @@ final class NodeDriver implements Joining.Hears {
         try {
             fallback.orderBack(chosenEpoch, reason, clock);
         } catch (IOException failure) {
-            waits("cannot take back the replica that it has set aside: " + failure.getMessage());
+            waits("cannot take back the replica that it has set aside: " + Causes.words(failure));
             return false;
         }
         isTakingBack = true;

@@ -24,6 +24,7 @@ import dev.agora.core.raft.log.ReplicaCheck;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.raft.recovery.Standing.Stage;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.UnavailableException;
 import java.io.IOException;
@@ -270,7 +271,7 @@ final class Replica {
         } catch (IOException | UnavailableException failed) {
             return Optional.of(
                     "cannot read its snapshot, so the cluster does not go on from it; see 'agora cluster recover': "
-                            + failed.getMessage());
+                            + Causes.words(failed));
         }
     }
 

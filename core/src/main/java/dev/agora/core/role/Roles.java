@@ -8,6 +8,7 @@ import dev.agora.core.model.Freshness;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.role.Task.Runners;
 import dev.agora.core.role.TaskPlan.Event.Ended;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.UnavailableException;
@@ -268,7 +269,7 @@ public final class Roles implements AutoCloseable {
             try {
                 return new Outcome(false, task.work().run(tenure));
             } catch (Exception failed) {
-                String words = failed.getMessage() == null ? failed.toString() : failed.getMessage();
+                String words = Causes.words(failed);
                 if (!threads.isShutdown()) {
                     log.warn("task {} failed on this node: {}", name, words);
                 }

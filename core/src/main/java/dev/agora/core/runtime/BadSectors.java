@@ -37,7 +37,7 @@ public final class BadSectors {
                         && Stream.of(cause.getStackTrace()).limit(1).anyMatch(StackTraceElement::isNativeMethod));
         if (isOfTheSystem && !areIn(file, PAUSE)) {
             throw new IOException(
-                    "a read of " + file + " has failed (" + cause.getMessage() + "); look at the device", failure);
+                    "a read of " + file + " has failed (" + Causes.words(cause) + "); look at the device", failure);
         }
         return isOfTheSystem;
     }

@@ -1,9 +1,15 @@
 package dev.agora.core.runtime;
 
 import dev.agora.spi.support.Failures;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.util.concurrent.CompletionException;
 
-/** Follows the causes of a failure. Pure. */
+/** Follows the causes of a failure, and puts it into words. Safe for all threads. */
 public final class Causes {
     private Causes() {}
 
@@ -15,5 +21,25 @@ public final class Causes {
     /** The failure itself, without the {@link CompletionException} in which a dependent stage wraps it. */
     public static Throwable unwrapped(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    /** What a failure says, for an operator. The JDK's exceptions about files have only a path as their message; this adds what is wrong with it. */
+    public static String words(Throwable failure) {
+        String said = failure.getMessage();
+        if (said == null) {
+            return failure.toString();
+        }
+        return switch (failure) {
+            case UncheckedIOException wrapper
+            when said.equals(String.valueOf(wrapper.getCause())) -> words(wrapper.getCause());
+            case NoSuchFileException _ -> "there is no file or directory " + said;
+            case AccessDeniedException _ ->
+                PosixProcess.userName() + " may not use " + said
+                        + " (look at its owner and rights, and at those of the directories above it)";
+            case FileAlreadyExistsException _ -> said + " exists already";
+            case NotDirectoryException _ -> said + " is no directory";
+            case DirectoryNotEmptyException _ -> "the directory " + said + " is not empty";
+            default -> said;
+        };
     }
 }

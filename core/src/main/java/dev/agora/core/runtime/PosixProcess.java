@@ -31,6 +31,12 @@ public final class PosixProcess {
         return call("geteuid", FunctionDescriptor.of(JAVA_INT));
     }
 
+    /** That user for people: the name, or {@code user 1000} for one that has none. */
+    public static String userName() {
+        String name = System.getProperty("user.name", "?");
+        return name.equals("?") ? "user " + user() : name;
+    }
+
     /**
      * Waits until all is on disk that anybody has written to the file system of a directory. Source: Linux' {@code syncfs}; elsewhere POSIX {@code sync}.
      *

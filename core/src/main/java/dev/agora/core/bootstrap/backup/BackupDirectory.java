@@ -3,6 +3,7 @@ package dev.agora.core.bootstrap.backup;
 import dev.agora.core.bootstrap.files.Links;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.BadSectors;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.FileChunks;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -160,7 +161,7 @@ public final class BackupDirectory {
             return Optional.of(name + " is missing");
         }
         if (failure.isPresent() && BadSectors.haveCaused(failure.get(), root.resolve(name))) {
-            return Optional.of(name + " cannot be read: " + failure.get().getMessage());
+            return Optional.of(name + " cannot be read: " + Causes.words(failure.get()));
         }
         return HexFormat.of().formatHex(sum.digest()).equals(digest)
                 ? Optional.empty()

@@ -1,6 +1,7 @@
 package dev.agora.core.bootstrap.backup;
 
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.BufferedWriter;
 import java.io.Closeable;
@@ -262,7 +263,7 @@ public final class BackupWriter implements AutoCloseable {
         private static final long serialVersionUID = 1;
 
         private LeftoverException(IOException cause) {
-            super(cause.getMessage(), cause);
+            super(Causes.words(cause), cause);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.agora.core.bootstrap.backup.BackupWriter;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Meter;
+import dev.agora.core.runtime.Causes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -50,10 +51,10 @@ final class BackupCommand extends NodeCommand implements Runnable {
             outcome = write(parts, backup);
         } catch (BackupWriter.LeftoverException left) {
             throw new CommandFailure("the new backup in " + path
-                    + " is whole, but files of the former one remain; remove them by hand: " + left.getMessage());
+                    + " is whole, but files of the former one remain; remove them by hand: " + Causes.words(left));
         } catch (IOException | AdminException failed) {
             throw new CommandFailure(
-                    NodeOptions.reason(failed) + "; no new backup was made, a former one in " + path + " is as it was");
+                    Causes.words(failed) + "; no new backup was made, a former one in " + path + " is as it was");
         }
         print(
                 node.isJson()
@@ -155,7 +156,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
                         backup.read(name, digest, (bytes, count) -> meter.octets(count))
                                 .ifPresent(problems::add);
                     } catch (IOException unreadable) {
-                        problems.add(NodeOptions.reason(unreadable));
+                        problems.add(Causes.words(unreadable));
                     }
 
                     meter.count(++files[0]);
@@ -170,7 +171,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
                         + files[0] + " files, " + (problems.isEmpty() ? "all whole" : problems.size() + " not whole");
                 print((json ? report.toPrettyString() : words) + "\n");
             } catch (IOException unreadable) {
-                throw new CommandFailure(NodeOptions.reason(unreadable));
+                throw new CommandFailure(Causes.words(unreadable));
             }
             if (!problems.isEmpty()) {
                 problems.forEach(environment().err()::println);

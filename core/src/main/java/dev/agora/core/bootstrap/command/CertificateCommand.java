@@ -7,6 +7,7 @@ import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import dev.agora.core.config.EditedFile;
+import dev.agora.core.runtime.Causes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ final class CertificateCommand extends CommandGroup {
             return EditedFile.read(file);
         } catch (IOException unreadable) {
             throw new CommandFailure(
-                    option + " " + file + " cannot be read as text: " + NodeOptions.reason(unreadable), ExitCode.USAGE);
+                    option + " " + file + " cannot be read as text: " + Causes.words(unreadable), ExitCode.USAGE);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Meter;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Causes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ final class ExportCommand extends NodeCommand implements Runnable {
                 target.finish(); // Whoever reads "written" may delete the account next.
             }
         } catch (IOException | AdminException failed) {
-            throw new CommandFailure(NodeOptions.reason(failed) + "; the export is not whole");
+            throw new CommandFailure(Causes.words(failed) + "; the export is not whole");
         }
         JsonNode counts = NodeOptions.noArguments()
                 .put("written", written)

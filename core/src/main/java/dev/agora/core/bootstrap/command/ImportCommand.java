@@ -6,6 +6,7 @@ import dev.agora.core.bootstrap.files.MailSource;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Meter;
+import dev.agora.core.runtime.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -59,7 +60,7 @@ final class ImportCommand extends NodeCommand implements Runnable {
                 node.transfer("x:Mail/import", NodeOptions.noArguments().put("address", subject))) {
             outcome = new MailUpload(parts, into, Meter.of(environment(), "messages", source.units())).run(source);
         } catch (IOException failed) {
-            throw new CommandFailure(NodeOptions.reason(failed));
+            throw new CommandFailure(Causes.words(failed));
         }
         print(node.isJson() ? outcome.json() + "\n" : subject + ": " + outcome.words() + "\n");
         if (outcome.leftOut() > 0) {
@@ -81,7 +82,7 @@ final class ImportCommand extends NodeCommand implements Runnable {
         try {
             return mbox.isEmpty() ? MailSource.maildir(home.resolve(maildir)) : MailSource.mbox(home.resolve(mbox));
         } catch (IOException unreadable) {
-            throw new CommandFailure(NodeOptions.reason(unreadable));
+            throw new CommandFailure(Causes.words(unreadable));
         }
     }
 
@@ -102,7 +103,7 @@ final class ImportCommand extends NodeCommand implements Runnable {
                 node.transfer("x:Replica/import", NodeOptions.noArguments().put("directory", path.toString()))) {
             ImportReport.read(parts, environment()).print(path, this);
         } catch (IOException | AdminException failed) {
-            throw new CommandFailure(NodeOptions.reason(failed));
+            throw new CommandFailure(Causes.words(failed));
         }
     }
 }

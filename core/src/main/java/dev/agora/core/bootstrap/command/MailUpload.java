@@ -83,7 +83,7 @@ final class MailUpload implements MailSource.Reader {
     private CommandFailure failure(Throwable cause) {
         String done = new Outcome(stored.get(), present.get(), leftOut.get()).words();
         return new CommandFailure(
-                NodeOptions.reason(cause) + "; so far " + done + "; run the command again, it goes on from there");
+                Causes.words(cause) + "; so far " + done + "; run the command again, it goes on from there");
     }
 
     private JsonNode listen() {

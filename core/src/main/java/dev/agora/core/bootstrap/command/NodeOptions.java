@@ -9,9 +9,6 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -120,17 +117,6 @@ class NodeOptions {
     static JsonNode next(PartChannel parts) throws IOException, AdminException {
         JsonNode part = parts.require();
         return part.has("error") ? AdminClient.result(part) : part;
-    }
-
-    /** Why something failed, in one line; of a file that cannot be used also how that shows. */
-    static String reason(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
-        return switch (failure) {
-            case NoSuchFileException _ -> "there is no file or directory " + message;
-            case AccessDeniedException _ -> "this user may not use " + message;
-            case FileSystemException _ -> failure.getClass().getSimpleName() + ": " + message;
-            default -> message;
-        };
     }
 
     /** Whether the operator wants JSON. */

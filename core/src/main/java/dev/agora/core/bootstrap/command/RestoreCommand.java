@@ -10,6 +10,7 @@ import dev.agora.core.bootstrap.backup.BackupSize;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Meter;
+import dev.agora.core.runtime.Causes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ final class RestoreCommand extends NodeCommand implements Runnable {
             throw new CommandFailure(
                     "the node ended before the restore was whole: start it, and run this command again");
         } catch (IOException | AdminException failed) {
-            throw new CommandFailure(NodeOptions.reason(failed));
+            throw new CommandFailure(Causes.words(failed));
         }
     }
 

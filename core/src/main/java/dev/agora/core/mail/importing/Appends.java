@@ -4,6 +4,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Reason;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Command.Append.Arrival;
@@ -119,7 +120,7 @@ final class Appends implements AutoCloseable {
             try (batch) {
                 store(batch, turn);
             } catch (IOException | RuntimeException | Error failed) { // A bad sector of a mapped file is an Error.
-                failure.set(Optional.of(new IOException(String.valueOf(failed.getMessage()), failed)));
+                failure.set(Optional.of(new IOException(Causes.words(failed), failed)));
             } finally {
                 lastEnds.remove(batch.place, end);
                 end.complete(null);

@@ -1,6 +1,7 @@
 package dev.agora.core.node.admin;
 
 import dev.agora.core.admin.AdminException;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.store.rocks.DamagedMessages;
 import dev.agora.core.store.rocks.RocksStore;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class BackupCheck {
         } catch (IOException badSector) {
             store.verify();
             throw new AdminException(
-                    file.getFileName() + " of the store cannot be read: " + badSector.getMessage()
+                    file.getFileName() + " of the store cannot be read: " + Causes.words(badSector)
                             + "; back up on another node, or when this one has repaired it: see 'agora cluster explain'",
                     badSector);
         }

@@ -17,6 +17,7 @@ import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.runtime.BadSectors;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.FileChunks;
 import dev.agora.core.runtime.RandomSource;
@@ -143,7 +144,7 @@ final class Backups {
                     .put("copiedDamage", check.lacksMessages())
                     .put("unreadable", parts.store.damagedMessages().unreadable());
         } catch (StoreException failed) {
-            throw new AdminException(String.valueOf(failed.getMessage()), failed);
+            throw new AdminException(Causes.words(failed), failed);
         } finally {
             end();
         }
@@ -282,7 +283,7 @@ final class Backups {
             String summary = isWhole ? restore(theirs, told) : merge(theirs, theirs.equals(cluster), repair, told);
             return JSON.objectNode().put("summary", summary);
         } catch (UncheckedIOException gone) {
-            throw new IOException(gone.getMessage(), gone);
+            throw new IOException(Causes.words(gone), gone);
         } finally {
             end();
         }
@@ -342,7 +343,7 @@ final class Backups {
     private String restore(ClusterId theirs, Told told) throws IOException {
         String summary = parts.imports.restore(scratch, theirs, told);
         restoreSecrets(told);
-        parts.imports.restored();
+        parts.imports.restored(theirs);
         return summary;
     }
 

@@ -18,6 +18,7 @@ import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.MailReads;
@@ -133,8 +134,8 @@ final class Imports implements AutoCloseable {
     }
 
     private Optional<String> failure(Exception failed) {
-        String reason = failed.getMessage() + "; it is tried again. Keep the folders in " + data.resolve(SetAside.ASIDE)
-                + ": they may hold the only copy of some mail";
+        String reason = Causes.words(failed) + "; it is tried again. Keep the folders in "
+                + data.resolve(SetAside.ASIDE) + ": they may hold the only copy of some mail";
         if (!reason.equals(told)) {
             told = reason;
             log.warn("what was set aside is not imported yet, so unknown addresses are deferred: {}", reason);
@@ -160,7 +161,7 @@ final class Imports implements AutoCloseable {
             log.warn(
                     "{} is not imported; if it was set aside for this damage, the cluster has all its mail and you may remove it: {}",
                     replica.folder(),
-                    failed.getMessage());
+                    Causes.words(failed));
         }
     }
 
@@ -220,10 +221,10 @@ final class Imports implements AutoCloseable {
         return new DirectoryImport(target, progress).again();
     }
 
-    /** Ends a restore. Until then it can be run again, and mail for unknown addresses is deferred. */
-    void restored() throws IOException {
+    /** Ends the restore of that cluster's backup. Until then it can be run again, and mail for unknown addresses is deferred. */
+    void restored(ClusterId cluster) throws IOException {
         resyncOthers.run(); // The certificates came after the import, and no event tells front ends of them.
-        note(Imports::merges);
+        end(cluster.toString());
     }
 
     /** {@code restore --abandon}: ends an interrupted restore with what it has brought. */
@@ -247,15 +248,11 @@ final class Imports implements AutoCloseable {
         Stream<String> apply(Stream<String> jobs) throws IOException;
     }
 
-    /** Remembers in the cluster whose backups it is being given, so that an interrupted restore goes on. */
+    /**
+     * Remembers in the cluster whose backups it is being given, so that an interrupted restore goes on. Compares and
+     * swaps, for a restore on another node may begin or end at the same moment.
+     */
     private void note(Change change) throws IOException {
-        if (!isNoted(change)) {
-            throw new IOException("the cluster takes no changes now: run the command again");
-        }
-    }
-
-    /** Compares and swaps, for a restore on another node may begin or end at the same moment. */
-    private boolean isNoted(Change change) throws IOException {
         do {
             String state = store.read(reads -> SettingsState.of(reads.settings(MailReads.RESTORING)));
             String jobs = change.apply(unfinished().stream()).distinct().collect(Collectors.joining(","));
@@ -263,14 +260,21 @@ final class Imports implements AutoCloseable {
             CommitOutcome<Applied> outcome =
                     writer.write(new Command.SwapSettings(MailReads.RESTORING, state, List.of(note)));
             if (!(outcome instanceof CommitOutcome.Committed<Applied>(Applied applied))) {
-                return false;
+                break;
+            }
+            if (applied.result() instanceof OperationResult.Done) {
+                return;
             }
             if (!(applied.result() instanceof OperationResult.Refused refused
                     && refused.reason() == Reason.OTHER_STATE)) {
-                return applied.result() instanceof OperationResult.Done;
+                break;
             }
         } while (writer.catchUp());
-        return false;
+        throw new IOException("the cluster takes no changes now: run the command again");
+    }
+
+    private void end(String job) throws IOException {
+        note(jobs -> jobs.filter(other -> !other.equals(job)));
     }
 
     /** Defers mail for unknown addresses until this {@link #merge}, and all others, have ended. */
@@ -291,18 +295,14 @@ final class Imports implements AutoCloseable {
                 throw new IOException("the restore of a backup of cluster " + first
                         + " has begun meanwhile. Let that end, or give it up by 'agora restore --abandon'");
             }
-            return Stream.concat(merges(jobs).filter(job -> !job.equals(MERGE + own)), Stream.of(own));
+            return Stream.concat(jobs.filter(job -> !job.equals(MERGE + own)), Stream.of(own));
         });
-    }
-
-    private static Stream<String> merges(Stream<String> jobs) {
-        return jobs.filter(job -> job.startsWith(MERGE));
     }
 
     /** Imports what a backup in {@code folder} holds and this cluster lacks. */
     String merge(Path folder, ClusterId cluster, Progress progress) throws IOException {
         String summary = run(asked(progress).ofBackup(), new UnusedReplica(folder, cluster, Optional.empty()));
-        note(jobs -> jobs.filter(job -> !job.equals(MERGE + cluster)));
+        end(MERGE + cluster);
         return summary;
     }
 
@@ -324,7 +324,7 @@ final class Imports implements AutoCloseable {
                     .put("summary", summary)
                     .put("leftOut", work.leftOut());
         } catch (IOException | UncheckedIOException | UnavailableException failed) {
-            throw new AdminException(String.valueOf(failed.getMessage()), failed);
+            throw new AdminException(Causes.words(failed), failed);
         }
     }
 

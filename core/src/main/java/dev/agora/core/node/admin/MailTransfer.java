@@ -16,6 +16,7 @@ import dev.agora.core.mail.importing.MessageImport.Incoming;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Portions;
 import dev.agora.core.security.NamedAccounts;
 import dev.agora.core.store.row.StoredAccount;
@@ -71,7 +72,7 @@ final class MailTransfer {
             }
             running.finish();
         } catch (UncheckedIOException gone) {
-            throw new IOException(gone.getMessage(), gone);
+            throw new IOException(Causes.words(gone), gone);
         }
         requireStill(account);
         return JSON.nullNode();

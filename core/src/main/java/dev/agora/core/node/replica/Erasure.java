@@ -4,6 +4,7 @@ import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.disk.Reserve;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
@@ -185,7 +186,7 @@ public final class Erasure implements AutoCloseable {
             task.run();
         } catch (IOException | StoreException failed) {
             if (failures.next() > 0) {
-                log.warn("deleted mail stays on the disk for now, it is tried again: {}", failed.getMessage());
+                log.warn("deleted mail stays on the disk for now, it is tried again: {}", Causes.words(failed));
             }
         }
     }

@@ -15,6 +15,7 @@ import dev.agora.core.event.ClusterEvent.CertificateChanged;
 import dev.agora.core.event.ClusterEvent.SettingsChanged;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.node.keys.StoreSecret;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.UnavailableException;
@@ -147,7 +148,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
                 || cause instanceof NoSuchFileException
                 || cause instanceof EditedFile.NotUtf8Exception;
         return "the certificate in " + files.certificate() + " with the key in " + files.key() + " cannot be used: "
-                + cause.getMessage()
+                + Causes.words(cause)
                 + (isLost && files.certificate().endsWith(ClientTls.CERTIFICATE)
                         ? "; or remove both and restart: the node makes new ones"
                         : "");

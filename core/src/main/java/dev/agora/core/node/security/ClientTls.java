@@ -5,6 +5,7 @@ import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.EditedFile;
 import dev.agora.core.config.TlsFiles;
 import dev.agora.core.crypto.SelfSigned;
+import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
@@ -61,14 +62,23 @@ final class ClientTls {
         }
     }
 
-    /** An error of the disk is thrown: it may pass, and clients remember the certificate. */
+    /** An error of the disk that may pass is thrown, for clients remember the certificate. */
     private static boolean isDamaged(TlsFiles files) throws IOException {
+        boolean isDamaged = BadSectors.textOrEmpty(files.certificate()).isEmpty()
+                || BadSectors.textOrEmpty(files.key()).isEmpty()
+                || !isPair(files);
+        if (isDamaged) {
+            log.warn("{} or its key is damaged, and both are made anew. Look at this disk", files.certificate());
+        }
+        return isDamaged;
+    }
+
+    private static boolean isPair(TlsFiles files) throws IOException {
         try {
             var _ = new WatchedFiles(files.certificate(), files.key()).changed(_ -> {});
-            return false;
-        } catch (EditedFile.NotUtf8Exception | IllegalArgumentException damaged) {
-            log.warn("{} or its key is damaged, and both are made anew. Look at this disk", files.certificate());
             return true;
+        } catch (EditedFile.NotUtf8Exception | IllegalArgumentException damaged) {
+            return false;
         }
     }
 }

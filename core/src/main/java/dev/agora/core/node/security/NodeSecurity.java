@@ -22,6 +22,7 @@ import dev.agora.core.node.replica.ChangeRelay;
 import dev.agora.core.node.security.ClientCertificates.FileUse;
 import dev.agora.core.role.Roles;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
@@ -200,7 +201,7 @@ public final class NodeSecurity implements ChangeListener {
             closing.add("SASL socket", new SaslServer(place.get(), authenticator, blocking::mayConnect, random));
         } catch (IOException failed) {
             throw new IOException(
-                    "the socket of imap.sasl-socket cannot be made: " + failed.getMessage()
+                    "the socket of imap.sasl-socket cannot be made: " + Causes.words(failed)
                             + "; its folder must exist, and this node's user must be allowed to write there",
                     failed);
         }

@@ -2,6 +2,7 @@ package dev.agora.core.node.verify;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.model.OperationId;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
@@ -91,7 +92,7 @@ final class DigestRun {
             report.put("problem", "its check was ended early");
         } catch (RuntimeException failed) {
             log.warn("verification {} failed on this replica", marker, failed);
-            report.put("problem", String.valueOf(failed.getMessage()));
+            report.put("problem", Causes.words(failed));
         }
     }
 

@@ -82,8 +82,8 @@ public final class DirectoryCheck {
         }
         String owner = Files.getOwner(entry, LinkOption.NOFOLLOW_LINKS).getName();
         String subject = directory.equals(entry) ? "data directory " + directory : entry + " in the data directory";
-        throw new IOException(subject + " belongs to " + owner + ", and this process runs as " + processUser()
-                + "; run it as " + owner + ", or give the directory to " + processUser() + " by 'chown -R'");
+        throw new IOException(subject + " belongs to " + owner + ", and this process runs as " + PosixProcess.userName()
+                + "; run it as " + owner + ", or give the directory to " + PosixProcess.userName() + " by 'chown -R'");
     }
 
     private static boolean isOwn(Path entry) throws IOException {
@@ -92,11 +92,6 @@ public final class DirectoryCheck {
         } catch (NoSuchFileException gone) {
             return true; // A node runs in the directory, which its lock will tell.
         }
-    }
-
-    private static String processUser() {
-        String name = System.getProperty("user.name", "?");
-        return name.equals("?") ? "user " + PosixProcess.user() : name;
     }
 
     private static void requireWritable(Path directory, Path there) throws IOException {
@@ -111,8 +106,8 @@ public final class DirectoryCheck {
         String subject = directory.equals(there)
                 ? "data directory " + directory + " cannot be written"
                 : "data directory " + directory + " cannot be made, for " + there + " cannot be written";
-        throw new IOException(subject + " by " + processUser() + ": it belongs to "
-                + Files.getOwner(there).getName() + "; make " + directory + " writable for " + processUser()
+        throw new IOException(subject + " by " + PosixProcess.userName() + ": it belongs to "
+                + Files.getOwner(there).getName() + "; make " + directory + " writable for " + PosixProcess.userName()
                 + ", or choose another data.path");
     }
 

@@ -3,6 +3,7 @@ package dev.agora.core.raft.log;
 import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.log.LogApplier.AppliedEntry;
 import dev.agora.core.raft.recovery.History;
+import dev.agora.core.runtime.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -365,7 +366,7 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
         } catch (IOException | RuntimeException failed) {
             postponesSnapshots = true; // Until LogCompaction looks again.
             storage.scratch(); // Removes what was written of it: it may hold the space that lacked.
-            throw new IOException("no snapshot was taken, it is tried again: " + failed.getMessage(), failed);
+            throw new IOException("no snapshot was taken, it is tried again: " + Causes.words(failed), failed);
         }
     }
 

@@ -44,9 +44,8 @@ public final class Machines {
     }
 
     private void logFailed(Throwable failure) {
-        logFailure = Optional.of(
-                "the log cannot be written or read (" + Causes.root(failure).getMessage()
-                        + "), so the replica is closed until it opens again; look at the device under data.path");
+        logFailure = Optional.of("the log cannot be written or read (" + Causes.words(Causes.root(failure))
+                + "), so the replica is closed until it opens again; look at the device under data.path");
     }
 
     /** The group has opened again. */

@@ -5,6 +5,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.peer.PeerNames;
+import dev.agora.core.runtime.Causes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,7 +113,7 @@ public final class RatisGroup {
                 throw new IOException(failure, reply.getException());
             }
         } catch (CompletionException failed) {
-            throw new IOException(failure + ": " + failed.getMessage(), failed);
+            throw new IOException(failure + ": " + Causes.words(failed), failed);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.Caches;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
@@ -216,7 +217,7 @@ public final class BlobFiles {
             FileChannel.open(root).close();
         } catch (IOException refused) {
             throw new UncheckedIOException(
-                    "no large message can be opened (" + refused.getMessage()
+                    "no large message can be opened (" + Causes.words(refused)
                             + "): check the limit of open files and the disk",
                     refused);
         }

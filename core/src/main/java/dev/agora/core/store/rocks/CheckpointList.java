@@ -1,5 +1,6 @@
 package dev.agora.core.store.rocks;
 
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -69,7 +70,7 @@ final class CheckpointList {
             }
             return Optional.empty();
         } catch (IOException | RocksDBException | StoreException failed) {
-            return Optional.of(String.valueOf(failed.getMessage()));
+            return Optional.of(Causes.words(failed));
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.agora.core.store.rocks;
 
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
 import java.time.Duration;
 import java.util.Map;
@@ -71,7 +72,7 @@ public final class StoreCheck implements AutoCloseable {
             task.run();
             return true;
         } catch (StoreException failed) {
-            log.warn("a check of the store ended early: {}", failed.getMessage());
+            log.warn("a check of the store ended early: {}", Causes.words(failed));
             return false;
         }
     }

@@ -94,7 +94,7 @@ class UnfinishedRestoreIT {
                         Resolution.Unavailable.class,
                         deferred -> assertThat(deferred.reason()).contains("restore"));
 
-        imports.restored();
+        imports.restored(FORMER);
 
         assertThat(node.delivery.resolve(BOB)).isInstanceOf(Resolution.NoSuchUser.class);
     }
@@ -148,6 +148,20 @@ class UnfinishedRestoreIT {
         assertThat(imports.beingRestored()).contains(FORMER.toString());
     }
 
+    /** The first one went on, on another node, after an operator had given it up. */
+    @Test
+    void endsNoRestoreButItsOwn() throws Exception {
+        ClusterId third = new ClusterId(0, 3);
+        restoreAnn();
+        var _ = imports.abandon(JsonNodeFactory.instance.objectNode());
+        imports.expectRestore(third);
+
+        imports.restored(FORMER);
+
+        assertThat(imports.beingRestored()).contains(third.toString());
+        assertThat(node.delivery.resolve(BOB)).isInstanceOf(Resolution.Unavailable.class);
+    }
+
     @Test
     void givesTheRolesBackBeforeAnyMail() throws IOException {
         Path backup = backupOfAnn();
@@ -196,7 +210,7 @@ class UnfinishedRestoreIT {
                         .outcome())
                 .isInstanceOf(LoginOutcome.Unavailable.class);
         assertThat(node.logins.verify(ANN, "a guess")).isEqualTo(new LoginOutcome.Denied());
-        imports.restored();
+        imports.restored(FORMER);
         assertThat(node.logins.verify(BOB, "a guess")).isEqualTo(new LoginOutcome.Denied());
     }
 

@@ -74,6 +74,28 @@ class ClientTlsTest {
                 .hasMessageNotContaining("remove");
     }
 
+    @Test
+    void isMadeAnewWhenItHasABadSector() throws IOException {
+        TlsFiles first = start();
+        String certificate = Files.readString(first.certificate());
+        Files.delete(first.key());
+        Files.createSymbolicLink(first.key(), Path.of("/proc/self/mem")); // Reading its first byte fails with EIO.
+
+        TlsFiles second = start();
+
+        assertThat(second.certificate()).content().isNotEqualTo(certificate);
+        assertThat(second.key()).content().contains("PRIVATE KEY");
+    }
+
+    @Test
+    void saysThatAFileIsGone() throws IOException {
+        TlsFiles files = start();
+        Files.delete(files.key());
+
+        assertThatThrownBy(() -> ClientCertificates.require(files))
+                .hasMessageContaining("there is no file or directory " + files.key());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "00000000", "c328"})
     void isMadeAnewWithItsKeyWhenItIsDamaged(String content) throws IOException {
