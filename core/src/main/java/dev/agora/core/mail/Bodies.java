@@ -63,6 +63,7 @@ public final class Bodies {
         }
         Optional<String> failure = spool.failure();
         if (failure.isPresent()) {
+            blobs.writeFailed(digest);
             return new Kept.Failed(failure.get());
         }
         try {
@@ -71,7 +72,8 @@ public final class Bodies {
                     ? new Kept.As(new Body.Stored(digest, spool.octets()), mapped)
                     : new Kept.Failed("the bytes did not reach a majority of the voters: try again");
         } catch (IOException failed) {
-            return new Kept.Failed("the bytes cannot be kept: " + failed);
+            blobs.writeFailed(digest);
+            return new Kept.Failed(Spool.refusal(failed));
         }
     }
 

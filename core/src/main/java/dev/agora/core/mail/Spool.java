@@ -6,6 +6,7 @@ import dev.agora.core.mime.Slice;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.store.command.Body;
 import java.io.IOException;
@@ -230,7 +231,7 @@ public final class Spool implements AutoCloseable {
         try (FileChannel open = FileChannel.open(file(), StandardOpenOption.READ)) {
             target.write(open.map(FileChannel.MapMode.READ_ONLY, from, to - from), (int) (to - from));
         } catch (IOException failed) {
-            target.failure = "the message cannot be read again: " + failed;
+            target.failure = refusal(failed);
         }
     }
 
@@ -286,18 +287,23 @@ public final class Spool implements AutoCloseable {
                 open.write(bytes);
             }
         } catch (IOException failed) {
-            failure = "the message cannot be kept: " + failed;
+            failure = refusal(failed);
             if (flushed == bytes.limit()) {
                 head = Arrays.copyOf(buffer, bytes.limit());
                 buffer = new byte[FIRST_ROOM];
             }
-            if (failures.next() > 0) {
-                log.warn(
-                        "a message on its way in cannot be kept: {}; check free space and permissions",
-                        failed.toString());
-            }
         } finally {
             AT_THE_DISK.release();
         }
+    }
+
+    /** Logs why the file of a message cannot be used. Returns the words for its sender, who is told no paths. */
+    static String refusal(IOException failure) {
+        if (failures.next() > 0) {
+            log.warn(
+                    "a message on its way in cannot be kept: {}; check free space and permissions",
+                    Causes.words(failure));
+        }
+        return "this node cannot keep the message on its disk: try again later";
     }
 }

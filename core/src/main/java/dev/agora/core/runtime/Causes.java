@@ -34,8 +34,8 @@ public final class Causes {
             when said.equals(String.valueOf(wrapper.getCause())) -> words(wrapper.getCause());
             case NoSuchFileException _ -> "there is no file or directory " + said;
             case AccessDeniedException _ ->
-                PosixProcess.userName() + " may not use " + said
-                        + " (look at its owner and rights, and at those of the directories above it)";
+                "permission denied: " + said + " (this process runs as " + PosixProcess.userName()
+                        + "; look at the owner and the rights, also of the directories above)";
             case FileAlreadyExistsException _ -> said + " exists already";
             case NotDirectoryException _ -> said + " is no directory";
             case DirectoryNotEmptyException _ -> "the directory " + said + " is not empty";

@@ -106,7 +106,7 @@ public final class SingleNodeMail implements AutoCloseable {
 
     public final DataLoss loss = new DataLoss();
 
-    private final Blobs blobs;
+    public final Blobs blobs;
     private final JobKeeper jobs;
 
     /** Opens what is in a folder, or begins anew. */

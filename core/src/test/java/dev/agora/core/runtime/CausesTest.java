@@ -14,8 +14,8 @@ class CausesTest {
     @Test
     void namesTheUserWhoMayNotUseAFile() {
         assertThat(Causes.words(new AccessDeniedException("/data/raft")))
-                .startsWith(PosixProcess.userName() + " may not use /data/raft")
-                .contains("owner and rights");
+                .startsWith("permission denied: /data/raft")
+                .contains("runs as " + PosixProcess.userName());
     }
 
     @Test

@@ -36,7 +36,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
      * @param slowDisk that a write of the log takes long
      * @param dataLoss why the replica is built anew, or that it is the only one
      * @param pauses that the process stood still lately
-     * @param blobs that files of large messages are missing
+     * @param blobs that files of large messages are missing, or cannot be written
      * @param lag that the replica is behind the others
      * @param failure why the replica has stopped
      * @param offClock what is wrong with this node's clock

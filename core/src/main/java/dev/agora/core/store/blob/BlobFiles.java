@@ -127,6 +127,11 @@ public final class BlobFiles {
                 HexFormat.of().parseHex(file.getName(file.getNameCount() - 2).toString() + file.getFileName()));
     }
 
+    /** The folder of what is not whole yet. */
+    Path temporary() {
+        return temporary;
+    }
+
     /** A new name in {@code tmp}, for a message that comes in. */
     Path newTemporary() {
         return temporary.resolve("spool-" + names.incrementAndGet());

@@ -51,6 +51,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     private final BlobSweeper sweeper;
     private final BlobPrefetch prefetch;
     private final BlobScrub scrub;
+    private final WriteProbe probe;
     /** Null on a replica. */
     private final @Nullable CachedFiles cached;
 
@@ -69,6 +70,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout(), threads);
         prefetch.serve(store, listsAll);
         this.scrub = new BlobScrub(store, sources.clock().instant(), this::scrub);
+        this.probe = new WriteProbe(files.temporary(), lane, this::run);
         this.cached = replica.frontEnd
                 .map(front -> new CachedFiles(files, front.mostBytes))
                 .orElse(null);
@@ -114,6 +116,11 @@ public final class Blobs implements BlobListener, AutoCloseable {
         } finally {
             used(blob, octets); // Others may have pushed it out of the list before its file was in place.
         }
+    }
+
+    /** Notes that the file of a message could not be written. If that lasts, {@link #trouble} says so. Does not block. */
+    public void writeFailed(BlobId blob) {
+        probe.suspect(files.path(blob));
     }
 
     /** The bytes of a blob, mapped and not loaded; waits a while for one that is missing here. Empty when it does not come, or cannot be read. */
@@ -197,9 +204,9 @@ public final class Blobs implements BlobListener, AutoCloseable {
                 : Optional.of("still fetches " + missing + " large messages, which only node " + holder + " may have");
     }
 
-    /** That files are missing here and do not come, with the remedy; empty when there are none. Does not block. */
+    /** That files cannot be written, or are missing here and do not come, with the remedy; else empty. Does not block. */
     public Optional<String> trouble() {
-        return fetcher.trouble();
+        return probe.trouble().or(fetcher::trouble);
     }
 
     @Override
