@@ -273,7 +273,7 @@ public final class NodeAssembly {
                         status(
                                 replication,
                                 bus,
-                                Health.of(replication, bus, security, blobs, roles),
+                                Health.of(replication, bus, security, blobs, roles, listeners, services.search()),
                                 notifier,
                                 sessions,
                                 () -> ports(replication, listeners, busAddress)),

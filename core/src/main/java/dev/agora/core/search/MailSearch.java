@@ -108,6 +108,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Published to searching threads; null until it was needed. */
     private volatile @Nullable WordIndex index;
 
+    /** Set by a repeated failure of the disk, until all mail is in. Published to the health checks. */
+    private volatile Optional<String> trouble = Optional.empty();
+
     /** Published to the lane. */
     private volatile BooleanSupplier isShortOfSpace = () -> false;
 
@@ -166,6 +169,12 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                     return askNow(begun -> begun.holdingOrMissing(account, text));
                 })
                 .orElse(TextHits.UNKNOWN);
+    }
+
+    @Override
+    public Optional<String> trouble() {
+        return trouble.map(reason -> "the search index stays behind, so searches are slow or fail: " + reason
+                + ". Look at " + folder + " and its disk");
     }
 
     private <T> Optional<T> ask(AccountId account, Duration timeout, Function<WordIndex, T> question) {
@@ -315,9 +324,12 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                     UnavailableException _,
                     AlreadyClosedException _,
                     InternalError _ -> {
-                log.warn("the search index stays behind: {}", failed.toString());
+                log.warn("the search index stays behind: {}", Causes.words(failed));
                 isBegun = false;
-                return failures.next() > 0 ? REST : REST_AFTER_FAILURES;
+                if (failures.next() == 0) {
+                    trouble = failed instanceof UnavailableException ? trouble : Optional.of(Causes.words(failed));
+                    return REST_AFTER_FAILURES;
+                }
             }
             default -> UncaughtFailures.report("search", failed);
         }
@@ -354,6 +366,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 if (open != null && open.isOpen()) {
                     open.prepare();
                 }
+                trouble = Optional.empty();
                 return false;
             }
             boolean hasMail = store.read(reads -> Portion.state(reads, account)).isAfter(Position.NONE);

@@ -17,4 +17,9 @@ public interface WordSearch {
      * {@code timeout}; what is not in by then must be read.
      */
     TextHits holding(AccountId account, Words text, Duration timeout);
+
+    /** Why an index on this node cannot follow the mail, with the remedy; empty when it can, or is another node's. Does not block. */
+    default Optional<String> trouble() {
+        return Optional.empty();
+    }
 }

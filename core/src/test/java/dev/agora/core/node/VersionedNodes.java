@@ -199,7 +199,9 @@ final class VersionedNodes implements AutoCloseable {
                 () -> "",
                 List::of,
                 () -> false,
-                List::of);
+                List::of,
+                List::of,
+                Optional::empty);
         return new Health(signs, WallClock.system())
                 .get().stream().flatMap(check -> check.trouble().stream()).toList();
     }

@@ -49,6 +49,20 @@ final class SearchRecoveryTest {
     @TempDir
     private Path data = Path.of("");
 
+    @Test
+    void tellsOfAnIndexThatCannotBeWritten() throws IOException {
+        try (SingleNodeMail node = new SingleNodeMail(data)) {
+            var _ = accountWith(node, "present");
+            Path folder = Files.createFile(data.resolve("blocked"));
+
+            try (MailSearch search = new MailSearch(folder, node.store, source(node), Duration.ZERO)) {
+                await().atMost(LONG).until(() -> search.trouble().isPresent());
+
+                assertThat(search.trouble().orElseThrow()).contains("stays behind", folder.toString());
+            }
+        }
+    }
+
     /** The second store gives the same ids to other mail, as a cluster does that went on without this node's last entries. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

@@ -18,10 +18,12 @@ import dev.agora.core.wire.lmtp.LmtpServer;
 import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.TlsContextSource;
 import dev.agora.core.wire.setup.ClientSetup;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The listeners for mail clients and MTAs of one node. */
 public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushers pushers) {
@@ -108,6 +110,13 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
         lmtp.expel();
         imap.expel();
         jmap.expel();
+    }
+
+    /** For each protocol that is not served because the system forbids its ports: the reason and the remedy. */
+    public List<String> warnings() {
+        return Stream.of(lmtp.forbidden(), imap.forbidden(), jmap.forbidden())
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** The ports that are bound, by name. */

@@ -5,6 +5,7 @@ import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
+import dev.agora.core.node.clients.Listeners;
 import dev.agora.core.node.replica.Replication;
 import dev.agora.core.node.security.NodeSecurity;
 import dev.agora.core.raft.RaftNode;
@@ -12,6 +13,7 @@ import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.core.role.Roles;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.search.WordSearch;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.blob.Blobs;
 import java.time.Instant;
@@ -47,6 +49,8 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
      * @param otherKeys where nodes with another cluster key were heard lately
      * @param isRestoring whether a restore has begun and not ended
      * @param tasks what an operator should mend about tasks
+     * @param listeners the protocols whose ports the system forbids
+     * @param search why the search index stays behind
      */
     public record Signs(
             Supplier<Readiness> readiness,
@@ -67,10 +71,19 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
             Supplier<String> otherCluster,
             Supplier<List<String>> otherKeys,
             BooleanSupplier isRestoring,
-            Supplier<List<String>> tasks) {}
+            Supplier<List<String>> tasks,
+            Supplier<List<String>> listeners,
+            Supplier<Optional<String>> search) {}
 
     /** Looks at the parts of a running node. */
-    public static Health of(Replication replication, ClusterBus bus, NodeSecurity security, Blobs blobs, Roles roles) {
+    public static Health of(
+            Replication replication,
+            ClusterBus bus,
+            NodeSecurity security,
+            Blobs blobs,
+            Roles roles,
+            Listeners listeners,
+            WordSearch search) {
         RaftNode raft = replication.raft();
         Signs signs = new Signs(
                 raft.readiness()::now,
@@ -91,7 +104,9 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 raft::otherCluster,
                 replication.membership()::otherKeys,
                 () -> replication.glance(MailReads::isRestoring).orElse(false),
-                roles::warnings);
+                roles::warnings,
+                listeners::warnings,
+                search::trouble);
         return new Health(signs, replication.clock());
     }
 
@@ -114,6 +129,8 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 new HealthCheck("task", false, joined(signs.tasks)),
                 new HealthCheck("replica", false, stopped()),
                 new HealthCheck("blobs", false, signs.blobs.get()),
+                new HealthCheck("listener", false, joined(signs.listeners)),
+                new HealthCheck("search", false, signs.search.get()),
                 new HealthCheck("restore", false, restore()),
                 new HealthCheck("clock", false, signs.offClock.get()),
                 new HealthCheck("coordinator", false, coordinator()),

@@ -18,6 +18,11 @@ public final class ListenException extends RuntimeException {
         return LinearText.lower(String.valueOf(getMessage())).contains("assign requested address");
     }
 
+    /** Whether the system does not let this process have the port. */
+    boolean isForbidden() {
+        return LinearText.lower(String.valueOf(getMessage())).contains("permission");
+    }
+
     private static String describe(ListenerConfig config, Throwable cause) {
         HostPort address = config.address();
         String reason = String.valueOf(cause.getMessage());

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -50,6 +51,7 @@ public class TcpServer implements AutoCloseable {
     private final Ticker ticker;
     private final EventLoopGroup loops;
     private final Map<String, Channel> bound = new ConcurrentHashMap<>();
+    private final List<ListenException> unbound = new CopyOnWriteArrayList<>();
     private final Set<NettyConnection> connections = ConcurrentHashMap.newKeySet();
     private final Drain handlers = new Drain();
     private final Guests guests;
@@ -131,7 +133,15 @@ public class TcpServer implements AutoCloseable {
                 throw failure;
             }
             log.warn("{}; this node runs without it", failure.getMessage());
+            unbound.add(failure);
         }
+    }
+
+    /** Why the system lets this process have none of the ports, with the remedy. A port that is taken does not count: several nodes may share a machine. */
+    public Optional<String> forbidden() {
+        boolean isForbidden =
+                unbound.size() == listeners.size() && unbound.stream().allMatch(ListenException::isForbidden);
+        return isForbidden ? unbound.stream().findFirst().map(ListenException::getMessage) : Optional.empty();
     }
 
     /** Turns away, without a word, whom {@code gate} does not admit, from now on. */

@@ -45,6 +45,8 @@ final class HealthTest {
     private List<String> otherKeys = List.of();
     private boolean isRestoring;
     private List<String> tasks = List.of();
+    private List<String> listeners = List.of();
+    private Optional<String> search = Optional.empty();
     private String type = "Nats";
 
     private final Health health = new Health(
@@ -67,7 +69,9 @@ final class HealthTest {
                     () -> otherCluster,
                     () -> otherKeys,
                     () -> isRestoring,
-                    () -> tasks),
+                    () -> tasks,
+                    () -> listeners,
+                    () -> search),
             () -> NOW);
 
     private static Arguments fault(String check, boolean stopsMail, String words, Consumer<HealthTest> injected) {
@@ -96,6 +100,8 @@ final class HealthTest {
                 fault("task", false, "nobody runs", node -> node.tasks = List.of("nobody runs task acme.renew")),
                 fault("replica", false, "votes no more", node -> node.failure = Optional.of("an entry is unknown")),
                 fault("blobs", false, "of a backup", node -> node.blobs = Optional.of("copy them of a backup")),
+                fault("listener", false, "cannot listen", node -> node.listeners = List.of("lmtp cannot listen")),
+                fault("search", false, "stays behind", node -> node.search = Optional.of("it stays behind")),
                 fault("restore", false, "agora restore --abandon", node -> node.isRestoring = true),
                 fault("clock", false, "set NTP", node -> node.offClock = Optional.of("it is off; set NTP")),
                 fault(

@@ -147,7 +147,18 @@ final class TcpServerTest {
             server.start();
 
             assertThat(server.boundPort("test")).isEmpty();
+            assertThat(server.forbidden()).as("another node may have the port").isEmpty();
         }
+    }
+
+    @Test
+    void namesTheCapabilityWhenTheSystemForbidsAPort() {
+        ListenerConfig low = new ListenerConfig("test", new HostPort("127.0.0.1", 24), false, "test.port", false);
+
+        ListenException refused = new ListenException(low, new IOException("Permission denied"));
+
+        assertThat(refused.isForbidden()).isTrue();
+        assertThat(refused).hasMessageContainingAll("CAP_NET_BIND_SERVICE", "test.port");
     }
 
     @Test
