@@ -295,9 +295,7 @@ final class NodeDriver implements Joining.Hears {
     private void abstains(String reason) {
         if (!replica.isRunning() || fallback.standing().isPresent()) {
             String wait = standings.isFirstAnswerDue() ? "compares its replica with those of the other nodes" : reason;
-            waits(replica.doubt()
-                    .map(doubt -> wait + " (in doubt: " + doubt + ")")
-                    .orElse(wait));
+            waits(wait + replica.doubt().map(" (in doubt: %s)"::formatted).orElse(""));
         }
     }
 

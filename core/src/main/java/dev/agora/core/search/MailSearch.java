@@ -326,10 +326,11 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                     InternalError _ -> {
                 log.warn("the search index stays behind: {}", Causes.words(failed));
                 isBegun = false;
-                if (failures.next() == 0) {
-                    trouble = failed instanceof UnavailableException ? trouble : Optional.of(Causes.words(failed));
-                    return REST_AFTER_FAILURES;
+                boolean isRepeated = failures.next() == 0;
+                if (isRepeated && !(failed instanceof UnavailableException)) { // The store has checks of its own.
+                    trouble = Optional.of(Causes.words(failed));
                 }
+                return isRepeated ? REST_AFTER_FAILURES : REST;
             }
             default -> UncaughtFailures.report("search", failed);
         }
