@@ -112,10 +112,11 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
         jmap.expel();
     }
 
-    /** For each protocol that is not served because the system forbids its ports: the reason and the remedy. */
+    /** The troubles of all three servers, each once. */
     public List<String> warnings() {
-        return Stream.of(lmtp.forbidden(), imap.forbidden(), jmap.forbidden())
+        return Stream.of(lmtp.trouble(), imap.trouble(), jmap.trouble())
                 .flatMap(Optional::stream)
+                .distinct()
                 .toList();
     }
 

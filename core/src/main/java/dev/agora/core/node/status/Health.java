@@ -49,7 +49,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
      * @param otherKeys where nodes with another cluster key were heard lately
      * @param isRestoring whether a restore has begun and not ended
      * @param tasks what an operator should mend about tasks
-     * @param listeners the protocols whose ports the system forbids
+     * @param listeners why clients cannot connect
      * @param search why the search index stays behind
      */
     public record Signs(

@@ -24,6 +24,10 @@ final class Guests {
     /** So many connections are few: an address may always have them without a login, and an account never has to give them up. */
     private static final int FEW = 64;
 
+    private static final double NEARLY_FULL = 0.95;
+    private static final String CROWDED =
+            " clients, and nearly so many are connected; further ones are refused, or displace others: ";
+
     /** Guards the state of all servers, because the system counts descriptors for the process. */
     private static final Object LOCK = new Object();
 
@@ -56,6 +60,20 @@ final class Guests {
             strangers.merge(stay.client, 1, Integer::sum);
         }
         return Optional.of(stay);
+    }
+
+    /** That the process or this server is full or nearly so, with the remedy; empty when neither is. */
+    Optional<String> crowding(String server) {
+        synchronized (LOCK) {
+            if (openInProcess >= NEARLY_FULL * OpenFiles.mostForClients()) {
+                return Optional.of("the limit of open files allows " + OpenFiles.mostForClients() + CROWDED
+                        + "raise 'ulimit -n', or LimitNOFILE of systemd");
+            }
+            return open < NEARLY_FULL * most
+                    ? Optional.empty()
+                    : Optional.of(server + " allows " + most + CROWDED + "add a node"
+                            + (most < NetLimits.MOST_CONNECTIONS ? ", or enlarge the heap" : ""));
+        }
     }
 
     /** Ends the oldest connection of the largest holder, if there is a large one. When only the process is full, a connection of any server will do. */

@@ -14,7 +14,7 @@ import java.time.Duration;
  */
 public record NetLimits(
         int connections, int outboxBytes, long unreadBytes, Duration slowest, Duration idle, int threads) {
-    private static final int MOST_CONNECTIONS = 50_000;
+    static final int MOST_CONNECTIONS = 50_000;
 
     /** A connection takes up to a third of this, and no budget counts it. */
     private static final int HEAP_BYTES_EACH = 32 * 1024;

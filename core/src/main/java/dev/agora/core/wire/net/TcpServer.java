@@ -137,8 +137,13 @@ public class TcpServer implements AutoCloseable {
         }
     }
 
-    /** Why the system lets this process have none of the ports, with the remedy. A port that is taken does not count: several nodes may share a machine. */
-    public Optional<String> forbidden() {
+    /** Why clients cannot connect, or soon cannot, with the remedy; empty when they can. */
+    public Optional<String> trouble() {
+        return forbidden().or(() -> guests.crowding(name));
+    }
+
+    /** Why the system lets this process have none of the ports. One that is taken does not count: several nodes may share a machine. */
+    private Optional<String> forbidden() {
         boolean isForbidden =
                 unbound.size() == listeners.size() && unbound.stream().allMatch(ListenException::isForbidden);
         return isForbidden ? unbound.stream().findFirst().map(ListenException::getMessage) : Optional.empty();

@@ -147,7 +147,7 @@ final class TcpServerTest {
             server.start();
 
             assertThat(server.boundPort("test")).isEmpty();
-            assertThat(server.forbidden()).as("another node may have the port").isEmpty();
+            assertThat(server.trouble()).as("another node may have the port").isEmpty();
         }
     }
 
@@ -199,7 +199,9 @@ final class TcpServerTest {
                     assertThat(new String(second.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
                             .isEqualTo("full\r\n");
                 }
+                assertThat(server.trouble().orElseThrow()).contains("test allows 1 clients", "add a node");
             }
+            await().until(() -> server.trouble().isEmpty());
         }
     }
 
