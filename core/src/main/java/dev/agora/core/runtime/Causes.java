@@ -29,9 +29,11 @@ public final class Causes {
         if (said == null) {
             return failure.toString();
         }
+        Throwable cause = failure.getCause();
+        if (failure instanceof UncheckedIOException && cause != null && said.equals(cause.toString())) {
+            return words(cause);
+        }
         return switch (failure) {
-            case UncheckedIOException wrapper
-            when said.equals(String.valueOf(wrapper.getCause())) -> words(wrapper.getCause());
             case NoSuchFileException _ -> "there is no file or directory " + said;
             case AccessDeniedException _ ->
                 "permission denied: " + said + " (this process runs as " + PosixProcess.userName()

@@ -47,8 +47,8 @@ class UnwritableBlobsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void namesTheFolderToTheOperatorAloneUntilItIsMended(boolean isTemporary) throws IOException {
-        Path target = data.resolve(BlobFiles.relativePath(BlobId.of(Sha256.of(LARGE))));
-        Path folder = isTemporary ? data.resolve("blobs/tmp") : target.getParent();
+        Path own = BlobFiles.relativePath(BlobId.of(Sha256.of(LARGE))).subpath(0, 2);
+        Path folder = data.resolve(isTemporary ? Path.of("blobs/tmp") : own);
         Files.deleteIfExists(folder);
         Files.createFile(folder);
 

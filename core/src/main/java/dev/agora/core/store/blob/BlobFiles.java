@@ -173,6 +173,11 @@ public final class BlobFiles {
         return below(root, blob);
     }
 
+    /** The folder of {@link #path}. */
+    Path folder(BlobId blob) {
+        return root.resolve(blob.toString().substring(0, PREFIX));
+    }
+
     private static Path below(Path root, BlobId blob) {
         String name = blob.toString();
         return root.resolve(name.substring(0, PREFIX)).resolve(name.substring(PREFIX));
@@ -274,7 +279,7 @@ public final class BlobFiles {
             throw failed;
         }
         Path target = path(blob);
-        Path directory = root.resolve(target.getName(root.getNameCount()));
+        Path directory = folder(blob);
         if (!syncedFolders.contains(directory) || !Files.isDirectory(directory)) {
             Files.createDirectories(directory);
             DurableFiles.sync(root);

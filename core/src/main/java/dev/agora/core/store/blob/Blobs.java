@@ -120,7 +120,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** Notes that the file of a message could not be written. If that lasts, {@link #trouble} says so. Does not block. */
     public void writeFailed(BlobId blob) {
-        probe.suspect(files.path(blob));
+        probe.suspect(files.folder(blob));
     }
 
     /** The bytes of a blob, mapped and not loaded; waits a while for one that is missing here. Empty when it does not come, or cannot be read. */

@@ -34,9 +34,9 @@ final class WriteProbe {
         this.threads = threads;
     }
 
-    /** Tries the folders that a message passes on its way to {@code target}. */
-    void suspect(Path target) {
-        for (Path folder : List.of(temporary, target.getParent())) {
+    /** Tries the folders that a message passes on its way into {@code last}. */
+    void suspect(Path last) {
+        for (Path folder : List.of(temporary, last)) {
             if (suspects.putIfAbsent(folder, Optional.empty()) == null) {
                 threads.execute(() -> probe(folder));
             }
