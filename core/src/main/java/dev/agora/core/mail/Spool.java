@@ -187,7 +187,11 @@ public final class Spool implements AutoCloseable {
             throw new IOException(failure);
         }
         Optional<byte[]> small = bytes();
-        return small.isPresent() ? MessageBytes.of(small.get()) : Bodies.mapped(file());
+        try {
+            return small.isPresent() ? MessageBytes.of(small.get()) : Bodies.mapped(file());
+        } catch (IOException failed) {
+            throw new IOException(refusal(failed), failed);
+        }
     }
 
     /** The header, as far as it lies within the first 64 KiB and can be read; also of a message that found no room. */

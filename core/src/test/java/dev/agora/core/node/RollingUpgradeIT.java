@@ -16,7 +16,6 @@ import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.rocks.StoreException;
-import dev.agora.core.store.write.OperationWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -156,12 +155,13 @@ class RollingUpgradeIT {
     }
 
     private void assertOldFrontEndStaysOut() throws Exception {
-        OperationWriter old = nodes.start(FRONT_END, OLD).writer();
+        VersionedNodes.Node old = nodes.start(FRONT_END, OLD);
         Awaitility.await()
                 .atMost(LIMIT)
-                .untilAsserted(
-                        () -> assertThat(old.isolation().orElse("")).contains("up to log format 2", "runs format 3"));
-        assertThat(old.commit(new Command.CreateAccount("bea@example.org", "hash")))
+                .untilAsserted(() -> assertThat(
+                                old.raft().readiness().now().isolation().orElse(""))
+                        .contains("up to log format 2", "runs format 3"));
+        assertThat(old.writer().commit(new Command.CreateAccount("bea@example.org", "hash")))
                 .isInstanceOf(CommitOutcome.NotLeader.class);
         nodes.stop(FRONT_END);
     }

@@ -40,6 +40,14 @@ public record Readiness(Duration age, List<Hindrance> hindrances) {
                 .findFirst();
     }
 
+    /** The {@link #isolation} in words for users and senders. The reasons of a node that has not joined may name its files, so they stay with the operator. */
+    public Optional<String> isolationForClients() {
+        return isJoined()
+                ? isolation()
+                : Optional.of(
+                        "this node takes no part in its cluster now; 'agora cluster explain' tells its operator why");
+    }
+
     /** For how long there has been an {@link #isolation}; zero when there is none. */
     public Duration cutOffFor() {
         return hindrances.stream()

@@ -67,7 +67,7 @@ public final class ProvenLog implements ReplicatedLog {
 
     @Override
     public Optional<String> isolation() {
-        return readiness.now().isolation();
+        return readiness.now().isolationForClients();
     }
 
     @Override

@@ -43,6 +43,16 @@ class ReadinessBoardTest {
     }
 
     @Test
+    void namesFilesToTheOperatorAndNotToClients() {
+        board.hinder(Kind.JOINING, "files in /data/raft cannot be used");
+
+        assertThat(board.now().isolation().orElseThrow()).contains("/data/raft");
+        assertThat(board.now().isolationForClients().orElseThrow())
+                .contains("agora cluster explain")
+                .doesNotContain("/data");
+    }
+
+    @Test
     void tellsListenersOnlyWhenMailBeginsOrCeasesToBeTaken() {
         List<Boolean> told = new ArrayList<>();
 
