@@ -19,13 +19,14 @@ public record NamedAccounts(Store store, OperationWriter writer) {
         return writer.catchUp() ? findHere(named) : unconfirmed();
     }
 
-    static <T> WriteResult<T> unconfirmed() {
+    /** The refusal of a node that cannot tell whether it knows all accounts. */
+    public static <T> WriteResult<T> unconfirmed() {
         return new WriteResult.Unavailable<>("this node cannot confirm with the others which accounts there are;"
                 + " 'agora cluster status' says why");
     }
 
     /** The same as far as this node knows. */
-    WriteResult<StoredAccount> findHere(String named) {
+    public WriteResult<StoredAccount> findHere(String named) {
         String address = LinearText.lower(named);
         Optional<StoredAccount> account = store.read(reads -> reads.account(address));
         if (account.isEmpty()) {

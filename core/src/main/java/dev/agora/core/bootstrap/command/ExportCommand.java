@@ -51,9 +51,11 @@ final class ExportCommand extends NodeCommand implements Runnable {
         }
         ImportCommand.requireAddress(address);
         Path directory = environment().workingDirectory().resolve(mbox.isEmpty() ? maildir : mbox);
+        boolean isUnconfirmed;
         try (PartChannel parts =
                 node.transfer("x:Mail/export", NodeOptions.noArguments().put("address", address))) {
             JsonNode first = NodeOptions.next(parts);
+            isUnconfirmed = first.path("unconfirmed").asBoolean();
             // The address may be another person's by the next export.
             String account =
                     address.toLowerCase(Locale.ROOT) + (first.has("account") ? " #" + first.path("account") : "");
@@ -74,11 +76,17 @@ final class ExportCommand extends NodeCommand implements Runnable {
         JsonNode counts = NodeOptions.noArguments()
                 .put("written", written)
                 .put("present", present)
-                .put("leftOut", leftOut.size());
+                .put("leftOut", leftOut.size())
+                .put("unconfirmed", isUnconfirmed);
         print(
                 node.isJson()
                         ? counts + "\n"
                         : address + ": " + written + " messages written, " + present + " were there already\n");
+        if (isUnconfirmed) {
+            throw new CommandFailure(
+                    "that is what this node has. It cannot confirm with the others that there is no newer mail;"
+                            + " 'agora cluster status' says why. Run the export again when it can");
+        }
         if (!leftOut.isEmpty()) {
             throw new CommandFailure(leftOut.size() + " left out, see above");
         }

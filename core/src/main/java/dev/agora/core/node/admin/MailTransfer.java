@@ -11,6 +11,7 @@ import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mail.Spool;
+import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.importing.MessageImport;
 import dev.agora.core.mail.importing.MessageImport.Incoming;
 import dev.agora.core.mime.MessageBytes;
@@ -52,7 +53,7 @@ final class MailTransfer {
 
     /** {@code mail-import}: stores what comes until a part says {@code end}; items tell how far it is. */
     JsonNode take(JsonNode arguments, PartChannel parts) throws AdminException, IOException {
-        StoredAccount account = account(arguments);
+        StoredAccount account = AdminWrites.found(accounts().find(AdminHandler.required(arguments, "address")));
         byte[] chunk = new byte[CHUNK_BYTES];
         long taken = 0;
         try (MessageImport running = new MessageImport(target, account.id(), new Told(parts))) {
@@ -95,14 +96,22 @@ final class MailTransfer {
         return new Incoming(spool, flags, received, head.path("source").asText());
     }
 
-    /** {@code mail-export}: gives all mailboxes, each before its messages. The client answers each mailbox with the UIDs that it has already. */
+    /**
+     * {@code mail-export}: gives all mailboxes, each before its messages. The client answers each mailbox with the UIDs that it has already.
+     * A node without its cluster gives what it has, which may be the last copy, and says {@code unconfirmed}.
+     */
     JsonNode give(JsonNode arguments, PartChannel parts) throws AdminException, IOException {
-        StoredAccount account = account(arguments);
+        String address = AdminHandler.required(arguments, "address");
+        boolean isConfirmed = target.writer().catchUp();
+        WriteResult<StoredAccount> found = accounts().findHere(address);
+        StoredAccount account = AdminWrites.found(
+                isConfirmed || found instanceof WriteResult.Done ? found : NamedAccounts.unconfirmed());
         List<MailboxInfo> mailboxes = mail.mailboxes(account.id());
         long messages = mailboxes.stream().mapToLong(MailboxInfo::messages).sum();
         parts.send(JSON.objectNode()
                 .put("messages", messages)
-                .put("account", account.id().value()));
+                .put("account", account.id().value())
+                .put("unconfirmed", !isConfirmed));
         for (MailboxInfo mailbox : mailboxes) {
             parts.send(JSON.objectNode().put("mailbox", mailbox.name()).put("uidValidity", mailbox.uidValidity()));
             if (!parts.require().path("want").asBoolean()) {
@@ -190,8 +199,7 @@ final class MailTransfer {
         return !isBehindReturn;
     }
 
-    private StoredAccount account(JsonNode arguments) throws AdminException {
-        String address = AdminHandler.required(arguments, "address");
-        return AdminWrites.found(new NamedAccounts(target.store(), target.writer()).find(address));
+    private NamedAccounts accounts() {
+        return new NamedAccounts(target.store(), target.writer());
     }
 }

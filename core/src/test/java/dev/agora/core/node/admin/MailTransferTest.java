@@ -352,6 +352,20 @@ class MailTransferTest extends OnTransferNode {
     }
 
     @Test
+    void exportsWhatACutOffNodeHasAndSaysSo() {
+        append(ANN, "INBOX", "Subject: one\r\n\r\n", Set.of(), Instant.EPOCH);
+        node.log.hasMajority = false;
+        node.log.isolation = Optional.of("no leader");
+
+        assertThat(run("export", ANN, "--maildir", "out")).isEqualTo(ExitCode.FAILURE);
+        assertThat(command.out()).contains("1 messages written");
+        assertThat(command.err()).contains("no newer mail");
+
+        assertThat(run("export", "new@example.org", "--maildir", "other")).isEqualTo(ExitCode.FAILURE);
+        assertThat(command.err()).contains("which accounts there are").doesNotContain("no account");
+    }
+
+    @Test
     void takesNoDeletedPlaceForTheMessageThatComes() {
         append(ANN, "INBOX", "Subject: one\r\n\r\n", Set.of(), Instant.EPOCH);
         assertThat(run("export", ANN, "--maildir", "out")).isZero();
