@@ -12,6 +12,7 @@ import dev.agora.core.raft.directory.DataLoss;
 import dev.agora.core.raft.directory.DiskProbe;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.ApplyingThread;
+import dev.agora.core.raft.log.FailedLog;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
@@ -200,6 +201,7 @@ public final class RaftNode implements AutoCloseable {
         lane.execute(driver::beat);
         var _ = lane.every(settings.heartbeat(), driver::beat);
         var _ = lane.every(settings.heartbeat(), keeper::beat);
+        var _ = lane.every(settings.heartbeat(), directory::keepLock);
         var _ = lane.every(settings.heartbeat(), () -> {
             LogStatus now = status();
             churn.look(now.leader().isPresent(), now.term());
@@ -306,7 +308,12 @@ public final class RaftNode implements AutoCloseable {
 
     /** Why this node's log cannot be written or read, with the remedy; empty while it can. */
     public Optional<String> logFailure() {
-        return ratis.logFailure();
+        return ratis.logFailure().map(FailedLog::words);
+    }
+
+    /** {@link LogCompaction#trouble}. */
+    public Optional<String> growingLog() {
+        return compaction.trouble();
     }
 
     /** That the replica is far behind the others, with the remedy; empty while it keeps up. */

@@ -13,6 +13,7 @@ import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.raft.log.EpochOpening;
+import dev.agora.core.raft.log.FailedLog;
 import dev.agora.core.raft.log.GroupPlan;
 import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.LogInspection;
@@ -297,7 +298,7 @@ final class Replica {
         RaftServer.Division division = ratis.division();
         boolean closed = division == null || division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED;
         lastVoters = voters(division);
-        lack = closed ? DiskProbe.trouble(directory.path()) : Optional.empty();
+        lack = closed ? replacedLog().or(() -> DiskProbe.trouble(directory.path())) : Optional.empty();
         if (lack.isPresent()) {
             unfit = REOPEN_BEATS; // Open at once when the disk lets it.
             reopened = 0;
@@ -330,6 +331,11 @@ final class Replica {
         return true;
     }
 
+    /** A restore may still be writing, and a lone node's memory may have the last copy of some mail. So the operator says when to go on. */
+    private Optional<String> replacedLog() {
+        return ratis.logFailure().filter(FailedLog::isReplaced).map(_ -> "its log was removed or replaced");
+    }
+
     /** Whether a leader could send it entries now. One that is in use may be closed for a while. */
     boolean isOpen() {
         RaftServer.Division division = ratis.division();
@@ -344,6 +350,7 @@ final class Replica {
     Optional<String> needsRestart() {
         return loss.or(applier::writeFailure)
                 .filter(_ -> applier.damage().isEmpty()
+                        && replacedLog().isEmpty()
                         && DiskProbe.error(directory.path()).isEmpty());
     }
 

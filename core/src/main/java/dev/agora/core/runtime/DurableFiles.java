@@ -32,6 +32,11 @@ public final class DurableFiles {
 
     private static final Set<StandardOpenOption> FROM_THE_START =
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
+    private static final Set<StandardOpenOption> BRIEFLY = Set.of(
+            StandardOpenOption.CREATE,
+            StandardOpenOption.READ,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE);
     private static final FileAttribute<?> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
@@ -114,6 +119,15 @@ public final class DurableFiles {
                 open.write(piece, 0, count);
             }
             open.getFD().sync();
+        }
+    }
+
+    /** Writes, syncs and reads a file in a folder, and leaves none. @throws IOException when the disk or the folder does not let it */
+    public static void probe(Path folder) throws IOException {
+        try (FileChannel file = FileChannel.open(folder.resolve("probe"), BRIEFLY)) {
+            file.write(ByteBuffer.allocate(1));
+            file.force(true);
+            file.read(ByteBuffer.allocate(1), 0);
         }
     }
 

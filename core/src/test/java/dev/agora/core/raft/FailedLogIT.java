@@ -201,7 +201,7 @@ class FailedLogIT {
     void namesTheFailureUntilTheReplicaIsOpenAgain() throws IOException {
         failLogAndAwaitClosed();
         assertThat(replica.reopens()).isTrue();
-        assertThat(ratis.logFailure()).get().asString().contains("No space left on device", "data.path");
+        assertThat(ratis.logFailure().orElseThrow().words()).contains("No space left on device", "data.path");
 
         assertThat(replica.reopens()).isTrue();
 

@@ -25,6 +25,7 @@ record Diagnosis(String words, boolean showsAtStart) {
             case "one-way-cut" -> atOnce("packets to it are lost", "its own datagrams arrive");
             case "disk-full" -> atOnce("^space:.*Make room");
             case "disk-failed" -> atOnce("^store:.*Input/output");
+            case "files-cleaned" -> atOnce("^store:.*removed or replaced");
             case "disk-stalled-follower", "disk-stalled-leader" -> atOnce("^(flush|disk):");
             case "clock-jump" -> atOnce("set NTP");
             case "broker-killed" -> atOnce("^coordinator: the coordinator Nats is");

@@ -58,6 +58,7 @@ final class Faults {
             new DiskFull(false),
             new DiskFull(true),
             new FilesRefused(),
+            new FilesCleaned(),
             new SystemRefuses(SystemRefuses.Resource.DESCRIPTORS),
             new SystemRefuses(SystemRefuses.Resource.THREADS),
             new SystemRefuses(SystemRefuses.Resource.CLASSES),

@@ -2,13 +2,16 @@ package dev.agora.core.raft.directory;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.wireformat.raft.IdentityRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -39,8 +42,9 @@ public final class DataDirectory implements AutoCloseable {
     private static final String COPY = "identity.copy";
 
     private final Path path;
-    private final DirectoryLock lock;
     private final DataLoss loss;
+    private final Repeats lostLocks = new Repeats(Duration.ofMinutes(10));
+    private volatile DirectoryLock lock; // Published to the thread that closes.
     private Identity identity;
 
     private DataDirectory(Path path, DirectoryLock lock, Identity identity, DataLoss loss) {
@@ -221,6 +225,26 @@ public final class DataDirectory implements AutoCloseable {
             identity = next;
         }
         return next;
+    }
+
+    /**
+     * Locks it again if somebody has removed the lock's file. That keeps a second process out, and tells the next start that what this node
+     * writes into an emptied directory is a node's. For one thread, and not once it is closed.
+     */
+    public void keepLock() {
+        DirectoryLock former = lock;
+        if (!former.isDisplaced()) {
+            return;
+        }
+        try {
+            lock = DirectoryLock.take(path);
+            former.close();
+            log.warn("the lock in {} was removed or replaced while the node ran, and is taken again", path);
+        } catch (IOException failed) {
+            if (lostLocks.next() > 0) {
+                log.warn("the lock in {} is gone, and cannot be taken again: {}", path, Causes.words(failed));
+            }
+        }
     }
 
     /** Unlocks it. Idempotent. */

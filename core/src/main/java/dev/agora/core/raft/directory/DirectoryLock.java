@@ -1,6 +1,7 @@
 package dev.agora.core.raft.directory;
 
 import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.runtime.HeldFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,9 +22,11 @@ public final class DirectoryLock implements Closeable {
     private static final Map<Object, DirectoryLock> OWN = new ConcurrentHashMap<>();
 
     private final FileChannel file;
+    private final HeldFile name;
 
-    private DirectoryLock(FileChannel file) {
+    private DirectoryLock(FileChannel file, HeldFile name) {
         this.file = file;
+        this.name = name;
     }
 
     /** Held until it is closed. @throws IOException when the directory is in use; the message says the remedy */
@@ -39,7 +42,7 @@ public final class DirectoryLock implements Closeable {
             file.truncate(0);
             String pid = Long.toString(ProcessHandle.current().pid());
             file.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)), 0);
-            DirectoryLock lock = new DirectoryLock(file);
+            DirectoryLock lock = new DirectoryLock(file, HeldFile.at(path));
             OWN.put(inode(path), lock);
             return lock;
         } catch (IOException | RuntimeException failure) {
@@ -60,6 +63,11 @@ public final class DirectoryLock implements Closeable {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
             return !DurableFiles.tryLock(file);
         }
+    }
+
+    /** Whether its file was removed or replaced, so that it keeps nobody out. */
+    boolean isDisplaced() {
+        return name.isDisplaced();
     }
 
     /** Releases it. Idempotent. */

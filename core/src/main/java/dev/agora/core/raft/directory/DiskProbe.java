@@ -1,16 +1,11 @@
 package dev.agora.core.raft.directory;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.disk.Reserve;
+import dev.agora.core.runtime.Causes;
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,13 +44,11 @@ public final class DiskProbe {
     }
 
     private static Optional<String> errorIn(Path folder) {
-        try (FileChannel file = FileChannel.open(folder.resolve("probe"), CREATE, READ, WRITE, DELETE_ON_CLOSE)) {
-            file.write(ByteBuffer.allocate(1));
-            file.force(true);
-            file.read(ByteBuffer.allocate(1), 0);
+        try {
+            DurableFiles.probe(folder);
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of("files in " + folder + " cannot be used (" + failed
+            return Optional.of("files in " + folder + " cannot be used (" + Causes.words(failed)
                     + "); look at the device, its permissions and the limit of open files");
         }
     }

@@ -47,11 +47,11 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
 
     private final LogApplier applier;
     private final LogMark mark;
-    private final Consumer<Throwable> onLogFailed;
+    private final Consumer<FailedLog> onLogFailed;
     private final Runnable onEntry;
     private final CheckpointStorage storage = new CheckpointStorage();
     private volatile RaftServer.@Nullable Division division; // Set when Ratis begins to open the group.
-    private volatile @Nullable LogDirectory logDirectory; // Likewise.
+    private volatile @Nullable OpenSegment segment; // Likewise.
     private volatile long appliedIndex;
     private volatile long replayedIndex; // How far Ratis has come; behind the other one while it replays.
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
@@ -61,7 +61,7 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
     private final AtomicBoolean logFailed = new AtomicBoolean();
     private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
 
-    ApplierStateMachine(LogApplier applier, LogMark mark, Consumer<Throwable> onLogFailed, Runnable onEntry) {
+    ApplierStateMachine(LogApplier applier, LogMark mark, Consumer<FailedLog> onLogFailed, Runnable onEntry) {
         this.onEntry = onEntry;
         this.onLogFailed = onLogFailed;
         this.applier = applier;
@@ -94,7 +94,7 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
         RaftServer.Division own = server.getDivision(group);
         division = own;
         RaftMeta.requireMembersRead(raftStorage, own.getRaftConf());
-        logDirectory = new LogDirectory(raftStorage);
+        segment = new OpenSegment(raftStorage);
         getLifeCycle()
                 .startAndTransition(
                         () -> {
@@ -272,7 +272,8 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
     @Override
     public CompletableFuture<Void> flush(long index) {
         try {
-            Objects.requireNonNull(logDirectory).syncIfSegmentIsNew();
+            Objects.requireNonNull(segment)
+                    .requireInPlace(Objects.requireNonNull(division).getRaftLog());
             return CompletableFuture.completedFuture(null);
         } catch (IOException failed) {
             return CompletableFuture.failedFuture(failed);
@@ -280,16 +281,15 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
     }
 
     /**
-     * Closes the replica, whose log takes no entry any more after one failed, so that another node leads. It opens again by itself. Called by
+     * Closes the replica, whose log takes no entry any more after one failed, so that another node leads. Called by
      * the log's thread, which closing waits for.
      */
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
         if (logFailed.compareAndSet(false, true)) {
-            log.error(
-                    "the log cannot be written or read; the replica closes, and is opened again when it can be: {}",
-                    cause.toString());
-            onLogFailed.accept(cause);
+            FailedLog failed = FailedLog.of(cause);
+            log.error("{}", failed.words());
+            onLogFailed.accept(failed);
             Thread.ofVirtual().name("raft-log-failed").start(this::closeReplica);
         }
     }

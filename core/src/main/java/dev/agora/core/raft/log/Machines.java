@@ -1,7 +1,6 @@
 package dev.agora.core.raft.log;
 
 import dev.agora.core.raft.directory.LogMark;
-import dev.agora.core.runtime.Causes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,7 +14,7 @@ public final class Machines {
     private volatile ApplierStateMachine current;
 
     /** Outlives the machine that met it, until the group has opened again; published to all threads. */
-    private volatile Optional<String> logFailure = Optional.empty();
+    private volatile Optional<FailedLog> logFailure = Optional.empty();
 
     /** Each machine applies to {@code applier}. */
     public Machines(LogApplier applier, LogMark mark) {
@@ -39,13 +38,12 @@ public final class Machines {
     }
 
     /** Why the log cannot be written or read, with the remedy; empty while it can. */
-    Optional<String> logFailure() {
+    Optional<FailedLog> logFailure() {
         return logFailure;
     }
 
-    private void logFailed(Throwable failure) {
-        logFailure = Optional.of("the log cannot be written or read (" + Causes.words(Causes.root(failure))
-                + "), so the replica is closed until it opens again; look at the device under data.path");
+    private void logFailed(FailedLog failed) {
+        logFailure = Optional.of(failed);
     }
 
     /** The group has opened again. */

@@ -5,11 +5,13 @@ import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.LogInspection;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -62,6 +64,9 @@ public final class LogCompaction implements AutoCloseable {
     /** Looks in a row at which the state wanted a snapshot. */
     private long wantingLooks;
 
+    private boolean hasLastLookFailed;
+    private volatile Optional<String> trouble = Optional.empty(); // Published to the health checks.
+
     /** Does nothing until it is started. */
     public LogCompaction(
             RatisLog ratis,
@@ -83,19 +88,37 @@ public final class LogCompaction implements AutoCloseable {
         var _ = lane.every(PERIOD, this::look);
     }
 
+    /** Why the log is not shortened, with the remedy; empty unless the last two looks have failed. Safe for all threads. */
+    public Optional<String> trouble() {
+        return trouble;
+    }
+
     private void look() {
+        Optional<String> failure = Optional.empty();
+        try {
+            shorten();
+        } catch (IOException failed) {
+            failure = Optional.of("the log is not shortened, so it grows and keeps deleted mail: "
+                    + Causes.words(failed) + ". It is tried again; look at the device under data.path");
+            if (failures.next() > 0) {
+                log.warn("{}", failure.get());
+            }
+        }
+        trouble = failure.filter(_ -> hasLastLookFailed);
+        hasLastLookFailed = failure.isPresent();
+    }
+
+    private void shorten() throws IOException {
         RaftServer.Division division = ratis.division();
         if (division == null || !division.getInfo().isAlive()) {
             return;
         }
+        CheckpointStorage.deleteOld(
+                division.getRaftStorage().getStorageDir().getStateMachineDir().toPath());
+        if (division.getInfo().getLeaderId() == null) {
+            return;
+        }
         try {
-            CheckpointStorage.deleteOld(division.getRaftStorage()
-                    .getStorageDir()
-                    .getStateMachineDir()
-                    .toPath());
-            if (division.getInfo().getLeaderId() == null) {
-                return;
-            }
             incoming.expire(IncomingSnapshots.folder(division));
             long slowest = division.getCommitInfos().stream()
                     .mapToLong(CommitInfoProto::getCommitIndex)
@@ -118,12 +141,9 @@ public final class LogCompaction implements AutoCloseable {
             if (isDue && division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING) { // A joiner takes none.
                 takeSnapshot(division);
             }
-        } catch (IOException failed) {
-            if (failures.next() > 0) {
-                log.warn("the log is not shortened, it is tried again: {}", failed.toString());
-            }
+        } finally {
+            committedBefore = division.getRaftLog().getLastCommittedIndex();
         }
-        committedBefore = division.getRaftLog().getLastCommittedIndex();
     }
 
     /** Whether to take a snapshot, with so many bytes of log behind the last one, when the state has wanted one for so long. */

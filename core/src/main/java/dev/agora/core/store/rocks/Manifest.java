@@ -9,7 +9,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.MutableDBOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -33,13 +32,11 @@ final class Manifest {
     private static final int USUAL_GROWTH_PERCENT = 500;
 
     private final RocksDB db;
-    private final ColumnFamilyHandle table;
     private final Runnable flush;
 
-    /** {@code table} has no row with an empty key; {@code flush} flushes all tables. */
-    Manifest(RocksDB db, ColumnFamilyHandle table, Runnable flush) {
+    /** {@code flush} makes RocksDB write a table. */
+    Manifest(RocksDB db, Runnable flush) {
         this.db = db;
-        this.table = table;
         this.flush = flush;
     }
 
@@ -53,7 +50,6 @@ final class Manifest {
                 db.getName());
         try {
             limit(0, 0);
-            db.delete(table, new byte[0]); // A flush of nothing would not touch the MANIFEST.
             flush.run();
         } finally {
             limit(USUAL_BYTES, USUAL_GROWTH_PERCENT);

@@ -69,6 +69,7 @@ final class RocksDatabase {
     private final MessageRepair repair;
     private final Upkeep upkeep;
     private final Manifest manifest;
+    private final FilesInUse files;
     private final Repeats failures = new Repeats(Duration.ofSeconds(10));
     /** Users plus one while open; {@link #CLOSED} when ended. */
     private final AtomicInteger users = new AtomicInteger(1);
@@ -109,7 +110,8 @@ final class RocksDatabase {
         }
         this.repair = new MessageRepair(db, handle(Table.BLOBS), writing);
         this.upkeep = new Upkeep(db, handle(Table.BLOBS), repair);
-        this.manifest = new Manifest(db, handle(Table.META), this::flush);
+        this.manifest = new Manifest(db, this::flushIntoNewWal);
+        this.files = new FilesInUse(path, this::flushIntoNewWal);
     }
 
     /** Opens or creates a database. @throws StoreException when it is damaged or cannot be used */
@@ -224,6 +226,15 @@ final class RocksDatabase {
             }
             return true;
         });
+    }
+
+    /** A flush of nothing would touch neither the WAL nor the MANIFEST, so this deletes a row that cannot exist. */
+    private void flushIntoNewWal() {
+        var _ = use("written", false, () -> {
+            db.delete(handle(Table.META), new byte[0]);
+            return true;
+        });
+        flush();
     }
 
     /** Its rewrite, which tells {@code rewritten} whenever old files were let go. */
@@ -344,6 +355,7 @@ final class RocksDatabase {
     void close() {
         if (!isClosing) {
             cancelRewrite();
+            files.look();
             isClosing = true;
             leave();
         }
@@ -394,8 +406,14 @@ final class RocksDatabase {
         return Optional.ofNullable(damage);
     }
 
-    /** Forgets the damage if it was only an error of the disk that has passed. */
-    void reviewDamage() {
+    /** See {@link FilesInUse#removal}. */
+    Optional<String> removal() {
+        return files.removal();
+    }
+
+    /** Looks at its {@link FilesInUse}, and forgets the damage if it was only an error of the disk that has passed. */
+    void review() {
+        files.look();
         if (damage().filter(known -> StoreException.hasPassed(path, known)).isPresent()) {
             damage = null;
             log.info("the store in {} can be read again", path);

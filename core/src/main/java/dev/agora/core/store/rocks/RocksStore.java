@@ -126,7 +126,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
             log.info("store opened in {} at entry {}", root, store.applied.index());
             return store;
         } catch (RuntimeException failed) {
-            closeAfter(directory, failed);
+            directory.closeAfter(failed);
             throw failed;
         }
     }
@@ -222,8 +222,13 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         }
     }
 
-    void reviewDamage() {
-        database.reviewDamage();
+    void review() {
+        database.review();
+    }
+
+    /** That its files were removed or replaced while it was open, with the remedy; empty while they are in place. Does not block. */
+    public Optional<String> removal() {
+        return database.removal();
     }
 
     @Override
@@ -482,14 +487,6 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         waiters.advance(account, position);
         if (!types.isEmpty()) {
             listener.changed(account, types, position);
-        }
-    }
-
-    private static void closeAfter(StoreDirectory directory, RuntimeException failed) {
-        try {
-            directory.close();
-        } catch (IOException alsoFailed) {
-            failed.addSuppressed(alsoFailed);
         }
     }
 }

@@ -39,7 +39,7 @@ public final class StoreCheck implements AutoCloseable {
         StoreCheck check = new StoreCheck(store);
         check.lane.after(FIRST, () -> attempt(store::lookAfter));
         check.lane.every(BETWEEN_LOOKS, () -> attempt(store::lookAfter));
-        check.lane.every(BETWEEN_REVIEWS, store::reviewDamage);
+        check.lane.every(BETWEEN_REVIEWS, store::review);
         check.lane.after(EACH, check::verify);
         return check;
     }

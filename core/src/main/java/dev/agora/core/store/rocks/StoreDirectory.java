@@ -198,6 +198,15 @@ final class StoreDirectory implements AutoCloseable {
                 .toList();
     }
 
+    /** Closes it because of a failure, which also gets a failure of the closing. */
+    void closeAfter(RuntimeException failed) {
+        try {
+            close();
+        } catch (IOException alsoFailed) {
+            failed.addSuppressed(alsoFailed);
+        }
+    }
+
     @Override
     public void close() throws IOException {
         channel.close(); // This releases the lock.

@@ -1,5 +1,8 @@
 package dev.agora.core.wire.net;
 
+import dev.agora.core.runtime.Causes;
+import dev.agora.core.runtime.HeldFile;
+import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -13,6 +16,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A Unix domain socket that serves each connection on a virtual thread. Safe for all threads. */
+/** A Unix domain socket that serves each connection on a virtual thread, and comes back when its file is removed. Safe for all threads. */
 public final class LocalSocket implements AutoCloseable {
     /** Longest path of such a socket that Java binds on Linux, in bytes. */
     public static final int MAX_PATH_BYTES = 106;
@@ -30,12 +34,22 @@ public final class LocalSocket implements AutoCloseable {
     /** Without a free descriptor, the next try would fail at once. */
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(3);
+
     private final Path place;
-    private final ServerSocketChannel listener;
+    private final String permissions;
+    private final Lane lane = new Lane("local-socket");
     private final int most;
     private final Service service;
     private final Set<SocketChannel> connections = ConcurrentHashMap.newKeySet();
     private final Repeats refusals = new Repeats(Duration.ofSeconds(10));
+    private final Repeats losses = new Repeats(Duration.ofMinutes(10));
+
+    /** Replaced by the lane; published to the thread that closes. */
+    private volatile Bound bound;
+
+    /** The channel that listens, its file, and the user of this process. */
+    private record Bound(ServerSocketChannel listener, HeldFile file, UserPrincipal owner) {}
 
     /** Serves one connection, which is closed when this returns. */
     @FunctionalInterface
@@ -44,11 +58,12 @@ public final class LocalSocket implements AutoCloseable {
         void serve(SocketChannel connection) throws IOException;
     }
 
-    private LocalSocket(Path place, ServerSocketChannel listener, int most, Service service) {
+    private LocalSocket(Path place, String permissions, int most, Service service) throws IOException {
         this.place = place;
-        this.listener = listener;
+        this.permissions = permissions;
         this.most = most;
         this.service = service;
+        this.bound = bind();
     }
 
     /**
@@ -59,6 +74,12 @@ public final class LocalSocket implements AutoCloseable {
      * @throws IOException when somebody listens there, something else is there, or the socket cannot be made
      */
     public static LocalSocket listen(Path place, String permissions, int most, Service service) throws IOException {
+        LocalSocket socket = new LocalSocket(place, permissions, most, service);
+        var _ = socket.lane.every(BETWEEN_LOOKS, socket::keepPlace);
+        return socket;
+    }
+
+    private Bound bind() throws IOException {
         requireUsable(place);
         if (answers(place)) {
             throw new IOException("another process listens at " + place);
@@ -68,13 +89,33 @@ public final class LocalSocket implements AutoCloseable {
         try {
             listener.bind(UnixDomainSocketAddress.of(place));
             Files.setPosixFilePermissions(place, PosixFilePermissions.fromString(permissions));
+            Bound fresh = new Bound(listener, HeldFile.at(place), Files.getOwner(place));
+            Thread.ofVirtual().name("accept-" + place.getFileName()).start(() -> accept(listener));
+            return fresh;
         } catch (IOException failed) {
             listener.close();
             throw failed;
         }
-        LocalSocket socket = new LocalSocket(place, listener, most, service);
-        Thread.ofVirtual().name("accept-" + place.getFileName()).start(socket::accept);
-        return socket;
+    }
+
+    /** Only in a folder of this user: the owner of another one could slip a link in before the permissions are set, as often as it likes. */
+    private void keepPlace() {
+        Bound former = bound;
+        if (!former.file.isDisplaced()) {
+            return;
+        }
+        try {
+            if (!Files.getOwner(place.toAbsolutePath().resolveSibling(".")).equals(former.owner)) {
+                throw new IOException("its folder belongs to another user; restart the node");
+            }
+            bound = bind();
+            former.listener.close();
+            log.warn("the socket {} was removed or replaced, and is made again", place);
+        } catch (IOException failed) {
+            if (losses.next() > 0) {
+                log.warn("the socket {} is gone, and cannot be made again: {}", place, Causes.words(failed));
+            }
+        }
     }
 
     /** Changes nothing. @throws IOException when the path is too long, or something else than a socket is there */
@@ -112,7 +153,7 @@ public final class LocalSocket implements AutoCloseable {
         Channels.newOutputStream(connection).write(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private void accept() {
+    private void accept(ServerSocketChannel listener) {
         while (listener.isOpen()) {
             try {
                 SocketChannel connection = listener.accept();
@@ -148,15 +189,20 @@ public final class LocalSocket implements AutoCloseable {
     /** Stops listening, ends the connections, removes the socket. Idempotent. */
     @Override
     public void close() {
-        if (!listener.isOpen()) {
+        lane.close();
+        Bound last = bound;
+        if (!last.listener.isOpen()) {
             return;
         }
         try {
-            listener.close();
+            boolean isOwn = !last.file.isDisplaced(); // Else another process may listen there by now.
+            last.listener.close();
             for (SocketChannel connection : connections) {
                 connection.close();
             }
-            Files.deleteIfExists(place);
+            if (isOwn) {
+                Files.deleteIfExists(place);
+            }
         } catch (IOException failed) {
             log.warn("socket {} was not removed cleanly: {}", place, failed.toString());
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.MemoryState;
@@ -21,8 +22,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** When the files of messages are rewritten, and that many rows read at once are those read one by one. */
+/** When the files of messages are rewritten, what becomes of removed files, and that many rows read at once are those read one by one. */
 class RocksDatabaseTest {
     private final RandomSource random = RandomSource.seeded(1);
 
@@ -39,6 +42,57 @@ class RocksDatabaseTest {
             }
 
             await().atMost(Duration.ofSeconds(60)).until(() -> rewrite.garbageBytes() > 90 * 10_000);
+        } finally {
+            database.close();
+        }
+    }
+
+    /** A copy of the open database is what a kill would leave. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void savesTheRowsOfARemovedWal(boolean isKilled, @TempDir Path folder, @TempDir Path killed) throws IOException {
+        RocksDatabase before = RocksDatabase.open(folder, new SpaceWait());
+        before.review();
+        before.put(Table.SETTINGS, Keys.number(7), new byte[] {7});
+        for (Path wal : DurableFiles.entries(folder, "*.log")) {
+            Files.delete(wal);
+        }
+
+        if (isKilled) {
+            before.review();
+            for (Path file : DurableFiles.entries(folder)) {
+                Files.copy(file, killed.resolve(file.getFileName()));
+            }
+        }
+        before.close();
+
+        RocksDatabase database = RocksDatabase.open(isKilled ? killed : folder, new SpaceWait());
+        try {
+            assertThat(database.tryRead(state -> state.find(Table.SETTINGS, Keys.number(7)))
+                            .orElseThrow())
+                    .isPresent();
+        } finally {
+            database.close();
+        }
+    }
+
+    @Test
+    void namesItsRemovalUntilItsDirectoryIsBack(@TempDir Path folder) throws IOException {
+        Path path = folder.resolve("db");
+        RocksDatabase database = RocksDatabase.open(path, new SpaceWait());
+        try {
+            Path away = Files.move(path, folder.resolve("away"));
+            database.review();
+            assertThat(database.removal().orElse("")).contains(path.toString(), "restart the node");
+
+            Files.createFile(Files.createDirectory(path).resolve("LOCK"));
+            database.review();
+            assertThat(database.removal()).isPresent();
+
+            DurableFiles.deleteTree(path);
+            Files.move(away, path);
+            database.review();
+            assertThat(database.removal()).isEmpty();
         } finally {
             database.close();
         }

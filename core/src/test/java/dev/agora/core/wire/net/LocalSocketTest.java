@@ -1,13 +1,17 @@
 package dev.agora.core.wire.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +31,34 @@ class LocalSocketTest {
             }
 
             assertThat(log.with("WARN", "refused")).hasSizeBetween(1, REFUSED / 10);
+        }
+    }
+
+    @Test
+    void comesBackWhenItsFileIsRemoved(@TempDir Path folder) throws IOException {
+        Path place = folder.resolve("s");
+        try (LocalSocket _ = LocalSocket.listen(place, "rw-------", 1, _ -> {})) {
+            Files.delete(place);
+
+            await().atMost(Duration.ofSeconds(60)).until(() -> LocalSocket.answers(place));
+            await().atMost(Duration.ofSeconds(60))
+                    .until(
+                            () -> PosixFilePermissions.toString(Files.getPosixFilePermissions(place)),
+                            "rw-------"::equals);
+        }
+        assertThat(place).doesNotExist();
+    }
+
+    @Test
+    void leavesTheSocketOfItsSuccessorAlone(@TempDir Path folder) throws IOException {
+        Path place = folder.resolve("s");
+        LocalSocket first = LocalSocket.listen(place, "rw-------", 1, _ -> {});
+        Files.delete(place);
+
+        try (LocalSocket _ = LocalSocket.listen(place, "rw-------", 1, _ -> {})) {
+            first.close();
+
+            assertThat(LocalSocket.answers(place)).isTrue();
         }
     }
 }
