@@ -2,17 +2,21 @@ package dev.agora.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +35,7 @@ class ExplainIT {
                 ProcessCluster cluster = ProcessCluster.start(folder, "", broker.settings())) {
             NodeProcess node = cluster.node(1);
             Awaitility.await().atMost(LIMIT).until(() -> said(node).isEmpty());
+            hasTheChecksOfTheGuide(node);
 
             restart(cluster, "-Dagora.home=" + folder);
             awaitWords(node, "2 coordinator: the coordinator Nats is degraded: ");
@@ -68,6 +73,23 @@ class ExplainIT {
         }
     }
 
+    /** The guide's table names each check. A node lists {@code flapping} only while that has a cause. */
+    private static void hasTheChecksOfTheGuide(NodeProcess node) throws IOException {
+        List<String> documented = Pattern.compile("(?m)^\\| `([a-z`, ]+)` \\|.*\\| (yes|no)\\b[^|]*\\|$")
+                .matcher(Files.readString(Path.of("..", "docs", "operating.md")))
+                .results()
+                .flatMap(row -> Stream.of(row.group(1).split("`, `")))
+                .filter(name -> !name.equals("flapping"))
+                .toList();
+
+        Awaitility.await()
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(
+                                checks(node).map(each -> each.path("name").asText()))
+                        .containsExactlyInAnyOrderElementsOf(documented));
+    }
+
     /** Its supervisor may start a removed node again. It must not count as a member then. */
     private static void staysOutOnceRemoved(NodeProcess member, NodeProcess removed) throws IOException {
         member.run("cluster", "remove", "3");
@@ -95,14 +117,18 @@ class ExplainIT {
 
     /** The reason that {@code /healthz/ready} gives for a check. */
     private static String readiness(NodeProcess node, String check) throws IOException {
+        return checks(node)
+                .filter(each -> each.path("name").asText().equals(check))
+                .map(each -> each.path("reason").asText())
+                .collect(Collectors.joining());
+    }
+
+    private static Stream<JsonNode> checks(NodeProcess node) throws IOException {
         URI web = URI.create(node.status().orElseThrow().path("webUrl").asText());
         return new ObjectMapper()
                 .readTree(web.resolve("healthz/ready").toURL().openStream())
                 .path("checks")
-                .valueStream()
-                .filter(each -> each.path("name").asText().equals(check))
-                .map(each -> each.path("reason").asText())
-                .collect(Collectors.joining());
+                .valueStream();
     }
 
     /** A node that wants to join and was given another key. */

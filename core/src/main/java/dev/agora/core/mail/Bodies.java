@@ -144,6 +144,9 @@ public final class Bodies {
                 if (blobs.keep(copy, digest, mapped.size())) {
                     return Optional.of(message(new Body.Stored(digest, mapped.size()), mapped));
                 }
+            } catch (IOException failed) {
+                blobs.writeFailed(digest);
+                throw failed;
             } finally {
                 Files.deleteIfExists(copy);
             }

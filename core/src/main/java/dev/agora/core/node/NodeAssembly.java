@@ -273,7 +273,7 @@ public final class NodeAssembly {
                         status(
                                 replication,
                                 bus,
-                                Health.of(replication, bus, security, blobs, roles, listeners, services.search()),
+                                Health.of(replication, bus, security, blobs, roles, listeners, services),
                                 notifier,
                                 sessions,
                                 () -> ports(replication, listeners, busAddress)),

@@ -3,11 +3,17 @@ package dev.agora.core.submission;
 import dev.agora.core.mime.Slice;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Sends users' outgoing mail. Safe for all threads; may block for a minute. */
 public interface Outgoing {
     /** Sends a message to all its recipients, or to none of them. */
     Sent send(Letter letter);
+
+    /** Why no mail can be sent at all, with the remedy; empty while nothing is known against it. Does not block. */
+    default Optional<String> trouble() {
+        return Optional.empty();
+    }
 
     /**
      * A message on its way out.

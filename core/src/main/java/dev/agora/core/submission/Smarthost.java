@@ -6,6 +6,7 @@ import dev.agora.core.model.AddressLiteral;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Deadline;
+import dev.agora.core.runtime.Probes;
 import dev.agora.core.runtime.Repeats;
 import java.io.IOException;
 import java.io.Writer;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,11 +30,12 @@ import org.slf4j.LoggerFactory;
  * Gives mail to the operator's MTA, which keeps the queue ({@code smtp.smarthost}; RFC 5321). TLS is used when it is offered, with whatever certificate: who listens
  * on the way could as well take the offer away (RFC 7435).
  */
-public final class Smarthost implements Outgoing {
+public final class Smarthost implements Outgoing, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Smarthost.class);
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
     private static final Duration REPLY_LIMIT = Duration.ofSeconds(60);
     private static final Duration LETTER_LIMIT = Duration.ofMinutes(10);
+    private static final Duration PROBE_PAUSE = Duration.ofSeconds(5);
     private static final int PIECE = 64 * 1024;
 
     /** RFC 1870 §4: without a number, or with 0, there is no limit. */
@@ -42,6 +45,7 @@ public final class Smarthost implements Outgoing {
     private static final Pattern TOO_MANY = Pattern.compile("(?i)[45]..[ -]([45]\\.5\\.3 |too many recipients)");
 
     private final Repeats silences = new Repeats(Duration.ofSeconds(10));
+    private final Probes<HostPort> probes = new Probes<>("smarthost-probe", PROBE_PAUSE, _ -> probe());
     private final HostPort host;
     private final String ownName;
 
@@ -53,10 +57,7 @@ public final class Smarthost implements Outgoing {
 
     @Override
     public Sent send(Letter letter) {
-        SMTPSClient client = new SMTPSClient("TLS", false, StandardCharsets.ISO_8859_1.name());
-        client.setTrustManager(TrustManagerUtils.getAcceptAllTrustManager());
-        client.setConnectTimeout((int) CONNECT_LIMIT.toMillis());
-        client.setDefaultTimeout((int) REPLY_LIMIT.toMillis());
+        SMTPSClient client = newClient();
         Talk talk = new Talk(client);
         try {
             return Deadline.within(LETTER_LIMIT, () -> {
@@ -78,7 +79,44 @@ public final class Smarthost implements Outgoing {
             return talk.isGiven ? new Sent.Unknown(text) : new Sent.Unavailable(text);
         } finally {
             disconnect(client);
+            if (!talk.isWelcome) {
+                probes.suspect(host);
+            }
         }
+    }
+
+    @Override
+    public Optional<String> trouble() {
+        return probes.failure()
+                .map(
+                        failure -> "the smarthost " + host + " takes no mail from this node (" + failure
+                                + "), so its JMAP users cannot send and vacation answers are dropped; start the MTA, let this node in, or correct smtp.smarthost");
+    }
+
+    /** Greets the MTA and leaves. */
+    private void probe() throws IOException {
+        SMTPSClient client = newClient();
+        Talk talk = new Talk(client);
+        try {
+            var _ = Deadline.within(REPLY_LIMIT, () -> {
+                connect(client);
+                if (!talk.begin()) {
+                    throw new IOException("it said: " + talk.reply());
+                }
+                quit(client);
+                return true;
+            });
+        } finally {
+            disconnect(client);
+        }
+    }
+
+    private static SMTPSClient newClient() {
+        SMTPSClient client = new SMTPSClient("TLS", false, StandardCharsets.ISO_8859_1.name());
+        client.setTrustManager(TrustManagerUtils.getAcceptAllTrustManager());
+        client.setConnectTimeout((int) CONNECT_LIMIT.toMillis());
+        client.setDefaultTimeout((int) REPLY_LIMIT.toMillis());
+        return client;
     }
 
     /** Tries each address of the name until one takes the connection. */
@@ -113,20 +151,31 @@ public final class Smarthost implements Outgoing {
         }
     }
 
+    /** Ends the probes. */
+    @Override
+    public void close() {
+        probes.close();
+    }
+
     /** One connection. */
     private final class Talk {
         private final SMTPSClient client;
+        private volatile boolean isWelcome;
         private volatile boolean isGiven;
 
         Talk(SMTPSClient client) {
             this.client = client;
         }
 
+        /** Whether the MTA takes the greeting, and TLS if it offers that. */
+        boolean begin() throws IOException {
+            isWelcome =
+                    isFine(client.getReplyCode()) && greet() && (!offers("STARTTLS") || (client.execTLS() && greet()));
+            return isWelcome;
+        }
+
         Sent give(Letter letter) throws IOException {
-            if (!SMTPReply.isPositiveCompletion(client.getReplyCode()) || !greet()) {
-                return refusal();
-            }
-            if (offers("STARTTLS") && (!client.execTLS() || !greet())) {
+            if (!begin()) {
                 return refusal();
             }
             Matcher size = SIZE.matcher(client.getReplyString());

@@ -184,25 +184,16 @@ final class VersionedNodes implements AutoCloseable {
                 node.raft().readiness()::now,
                 node.store()::damage,
                 node.raft()::logFailure,
-                Optional::empty,
-                Optional::empty,
-                Optional::empty,
-                Optional::empty,
                 node.raft()::lag,
                 node.raft()::failure,
                 FakeMembership.among(members, node.id())::view,
-                node.clock()::trouble,
                 Optional::empty,
-                List::of,
                 () -> new BusHealth("Default", new CoordinatorHealth.Up(Instant.EPOCH), List.of(), ""),
                 Optional::empty,
-                () -> "",
                 List::of,
-                () -> false,
-                List::of,
-                List::of,
-                Optional::empty);
-        return new Health(signs, WallClock.system())
+                () -> false);
+        return new Health(
+                        signs, List.of(new Health.Warning("clock", List.of(node.clock()::trouble))), WallClock.system())
                 .get().stream().flatMap(check -> check.trouble().stream()).toList();
     }
 

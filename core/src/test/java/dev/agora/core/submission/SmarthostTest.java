@@ -1,6 +1,7 @@
 package dev.agora.core.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.HostPort;
@@ -16,6 +17,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is said to an MTA, and what its replies mean. The MTA is a few lines here, so that it can refuse at each step. */
 class SmarthostTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
     private final List<String> heard = new CopyOnWriteArrayList<>();
     private final ServerSocket server = open();
 
@@ -47,8 +51,15 @@ class SmarthostTest {
         server.close();
     }
 
-    /** Answers each line with the reply of the first command that it begins with, or 250; an empty reply ends the connection. */
     private Sent send(Letter letter, Map<String, String> replies) {
+        serveOnce(replies);
+        try (Smarthost smarthost = new Smarthost(new HostPort(host, server.getLocalPort()), ownName)) {
+            return smarthost.send(letter);
+        }
+    }
+
+    /** Answers each line with the reply of the first command that it begins with, or 250; an empty reply ends the connection. */
+    private void serveOnce(Map<String, String> replies) {
         Thread.ofVirtual().start(() -> {
             try (Socket client = server.accept();
                     BufferedReader in = new BufferedReader(
@@ -77,7 +88,6 @@ class SmarthostTest {
                 heard.add("gone: " + gone);
             }
         });
-        return new Smarthost(new HostPort(host, server.getLocalPort()), ownName).send(letter);
     }
 
     private static Letter letter(String... recipients) {
@@ -195,10 +205,33 @@ class SmarthostTest {
         int port = server.getLocalPort();
         server.close();
 
-        assertThat(new Smarthost(new HostPort("127.0.0.1", port), "node").send(letter("bob@example.com")))
-                .isInstanceOfSatisfying(
-                        Sent.Unavailable.class,
-                        silent -> assertThat(silent.text()).contains("127.0.0.1:" + port));
+        try (Smarthost smarthost = new Smarthost(new HostPort("127.0.0.1", port), "node")) {
+            assertThat(smarthost.send(letter("bob@example.com")))
+                    .isInstanceOfSatisfying(
+                            Sent.Unavailable.class,
+                            silent -> assertThat(silent.text()).contains("127.0.0.1:" + port));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(smarthost.trouble().orElse("")).contains("127.0.0.1:" + port, "smtp.smarthost"));
+        }
+    }
+
+    @Test
+    void warnsOfARefusedGreetingUntilOneIsTakenThoughNobodySends() {
+        Map<String, String> refusing = Map.of("EHLO", "554 not you", "HELO", "554 not you");
+        try (Smarthost smarthost = new Smarthost(new HostPort(host, server.getLocalPort()), ownName)) {
+            serveOnce(refusing);
+            serveOnce(refusing);
+
+            assertThat(smarthost.send(letter("bob@example.com"))).isInstanceOf(Sent.Refused.class);
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(smarthost.trouble().orElse("")).contains("554 not you"));
+
+            serveOnce(Map.of());
+            await().atMost(PATIENCE).until(() -> smarthost.trouble().isEmpty());
+            assertThat(heard).noneMatch(line -> line.startsWith("MAIL"));
+        }
     }
 
     @Test

@@ -70,7 +70,8 @@ public record MailServices(
                 replication::noSpace,
                 replication.raft().dataLoss()::isImportDue);
         Optional<Outgoing> smarthost = config.smarthost()
-                .map(host -> new Smarthost(host, config.cluster().advertiseAddr()));
+                .map(host -> closing.add(
+                        "smarthost", new Smarthost(host, config.cluster().advertiseAddr())));
         DeliveryService answering = closing.add(
                 "vacation answers",
                 new AnsweringDelivery(

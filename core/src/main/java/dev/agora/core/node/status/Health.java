@@ -6,6 +6,7 @@ import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.node.clients.Listeners;
+import dev.agora.core.node.clients.MailServices;
 import dev.agora.core.node.replica.Replication;
 import dev.agora.core.node.security.NodeSecurity;
 import dev.agora.core.raft.RaftNode;
@@ -13,9 +14,9 @@ import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.core.role.Roles;
 import dev.agora.core.runtime.WallClock;
-import dev.agora.core.search.WordSearch;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.blob.Blobs;
+import dev.agora.core.store.rocks.RocksStore;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -26,54 +27,46 @@ import java.util.stream.Stream;
 
 /**
  * Reports this node's health in the same words to {@code /healthz/ready}, the status, {@code cluster explain} and the
- * metrics. A new fault that an operator should mend takes a line here. Safe for all threads; does no I/O, but for one row
+ * metrics. A new fault that stops no mail takes a line in {@link #of}. Safe for all threads; does no I/O, but for one row
  * of a replica that is well.
  */
-public record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck>> {
+public record Health(Signs signs, List<Warning> warnings, WallClock clock) implements Supplier<List<HealthCheck>> {
     /**
-     * The sources that the health checks read.
+     * The sources of the checks that stop mail, or that this class puts into words.
      *
      * @param damage why the store cannot be read
      * @param logFailure why the log cannot be written or read
-     * @param slowDisk that a write of the log takes long
-     * @param dataLoss why the replica is built anew, or that it is the only one
-     * @param pauses that the process stood still lately
-     * @param blobs that files of large messages are missing, or cannot be written
      * @param lag that the replica is behind the others
      * @param failure why the replica has stopped
-     * @param offClock what is wrong with this node's clock
      * @param certificateEnds when the certificate of the client listeners expires
-     * @param certificates what an operator should mend about certificates
      * @param peerFault a lasting fault between this node and others
-     * @param otherCluster another cluster in sight, in words; empty when there is none
      * @param otherKeys where nodes with another cluster key were heard lately
      * @param isRestoring whether a restore has begun and not ended
-     * @param tasks what an operator should mend about tasks
-     * @param listeners why clients cannot connect
-     * @param search why the search index stays behind
      */
     public record Signs(
             Supplier<Readiness> readiness,
             Supplier<Optional<String>> damage,
             Supplier<Optional<String>> logFailure,
-            Supplier<Optional<String>> slowDisk,
-            Supplier<Optional<String>> dataLoss,
-            Supplier<Optional<String>> pauses,
-            Supplier<Optional<String>> blobs,
             Supplier<Optional<String>> lag,
             Supplier<Optional<String>> failure,
             Supplier<MembershipView> members,
-            Supplier<Optional<String>> offClock,
             Supplier<Optional<Instant>> certificateEnds,
-            Supplier<List<String>> certificates,
             Supplier<BusHealth> bus,
             Supplier<Optional<String>> peerFault,
-            Supplier<String> otherCluster,
             Supplier<List<String>> otherKeys,
-            BooleanSupplier isRestoring,
-            Supplier<List<String>> tasks,
-            Supplier<List<String>> listeners,
-            Supplier<Optional<String>> search) {}
+            BooleanSupplier isRestoring) {}
+
+    /** A check that stops no mail. It repeats what parts of the node say: each cause with its remedy, and nothing while they are well. */
+    public record Warning(String name, List<Supplier<Optional<String>>> sources) {
+        private HealthCheck check() {
+            return new HealthCheck(
+                    name,
+                    false,
+                    joined(sources.stream()
+                            .flatMap(source -> source.get().stream())
+                            .toList()));
+        }
+    }
 
     /** Looks at the parts of a running node. */
     public static Health of(
@@ -83,37 +76,43 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
             Blobs blobs,
             Roles roles,
             Listeners listeners,
-            WordSearch search) {
+            MailServices mail) {
         RaftNode raft = replication.raft();
+        RocksStore store = replication.store();
         Signs signs = new Signs(
                 raft.readiness()::now,
-                replication.store()::damage,
+                store::damage,
                 raft::logFailure,
-                raft::slowDisk,
-                () -> joined(Stream.concat(raft.dataLoss().words().stream(), raft.singleCopy().stream())::toList),
-                replication.membership()::pauses,
-                () -> blobs.trouble().or(replication.store().damagedMessages()::trouble),
                 raft::lag,
                 raft::failure,
                 replication.membership()::view,
-                replication.clock()::trouble,
                 security::certificateEnds,
-                security::warnings,
                 bus::health,
                 bus::peerFault,
-                raft::otherCluster,
                 replication.membership()::otherKeys,
-                () -> replication.glance(MailReads::isRestoring).orElse(false),
-                roles::warnings,
-                listeners::warnings,
-                search::trouble);
-        return new Health(signs, replication.clock());
+                () -> replication.glance(MailReads::isRestoring).orElse(false));
+        List<Warning> warnings = List.of(
+                new Warning("flush", List.of(raft::slowDisk)),
+                new Warning("data", List.of(raft.dataLoss()::words, raft::singleCopy, store::removal)),
+                new Warning("snapshot", List.of(raft::growingLog)),
+                new Warning("processor", List.of(replication.membership()::pauses)),
+                new Warning("renewal", List.of(() -> joined(security.warnings()))),
+                new Warning("task", List.of(() -> joined(roles.warnings()))),
+                new Warning(
+                        "blobs",
+                        List.of(blobs::trouble, () -> store.damagedMessages().trouble())),
+                new Warning("listener", List.of(() -> joined(listeners.warnings()))),
+                new Warning("search", List.of(mail.search()::trouble)),
+                new Warning("smarthost", List.of(mail.outgoing()::trouble)),
+                new Warning("clock", List.of(replication.clock()::trouble)),
+                new Warning("namesake", List.of(() -> joined(List.of(raft.otherCluster())))));
+        return new Health(signs, warnings, replication.clock());
     }
 
     @Override
     public List<HealthCheck> get() {
         Readiness now = signs.readiness.get();
-        return List.of(
+        Stream<HealthCheck> judged = Stream.of(
                 check(now, Hindrance.Kind.JOINING),
                 check(now, Hindrance.Kind.NO_MAJORITY),
                 check(now, Hindrance.Kind.CHANGING_LEADERS),
@@ -122,22 +121,12 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 new HealthCheck("lag", true, signs.lag.get()),
                 new HealthCheck("store", true, damaged().or(signs.logFailure)),
                 new HealthCheck("certificate", true, expired()),
-                new HealthCheck("flush", false, signs.slowDisk.get()),
-                new HealthCheck("data", false, signs.dataLoss.get()),
-                new HealthCheck("processor", false, signs.pauses.get()),
-                new HealthCheck("renewal", false, joined(signs.certificates)),
-                new HealthCheck("task", false, joined(signs.tasks)),
                 new HealthCheck("replica", false, stopped()),
-                new HealthCheck("blobs", false, signs.blobs.get()),
-                new HealthCheck("listener", false, joined(signs.listeners)),
-                new HealthCheck("search", false, signs.search.get()),
                 new HealthCheck("restore", false, restore()),
-                new HealthCheck("clock", false, signs.offClock.get()),
                 new HealthCheck("coordinator", false, coordinator()),
                 new HealthCheck("peers", false, peers(now)),
-                new HealthCheck("key", false, otherKey()),
-                new HealthCheck(
-                        "namesake", false, Optional.of(signs.otherCluster.get()).filter(words -> !words.isEmpty())));
+                new HealthCheck("key", false, otherKey()));
+        return Stream.concat(judged, warnings.stream().map(Warning::check)).toList();
     }
 
     /** The name of the check that repeats a hindrance. */
@@ -177,8 +166,8 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                         + ": bring a new one with 'agora certificate add'");
     }
 
-    private static Optional<String> joined(Supplier<List<String>> sentences) {
-        return Optional.of(String.join("; ", sentences.get())).filter(words -> !words.isEmpty());
+    private static Optional<String> joined(List<String> sentences) {
+        return Optional.of(String.join("; ", sentences)).filter(words -> !words.isEmpty());
     }
 
     private Optional<String> restore() {

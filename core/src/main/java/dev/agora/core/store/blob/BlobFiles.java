@@ -178,6 +178,12 @@ public final class BlobFiles {
         return root.resolve(blob.toString().substring(0, PREFIX));
     }
 
+    /** Tries whether {@link #temporary} or a {@link #folder} takes a file. The former is made again when it is gone, for it holds nothing that lasts. */
+    void probe(Path folder) throws IOException {
+        Files.createDirectories(temporary);
+        DurableFiles.probe(Files.exists(folder) ? folder : root);
+    }
+
     private static Path below(Path root, BlobId blob) {
         String name = blob.toString();
         return root.resolve(name.substring(0, PREFIX)).resolve(name.substring(PREFIX));

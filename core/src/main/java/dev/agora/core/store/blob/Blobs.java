@@ -6,6 +6,7 @@ import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Probes;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.BlobListener;
@@ -30,6 +31,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class Blobs implements BlobListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Blobs.class);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
+    private static final Duration PROBE_PAUSE = Duration.ofSeconds(1);
 
     private final BlobFiles files;
     private final Store store;
@@ -51,7 +54,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     private final BlobSweeper sweeper;
     private final BlobPrefetch prefetch;
     private final BlobScrub scrub;
-    private final WriteProbe probe;
+    private final Probes<Path> folders;
     /** Null on a replica. */
     private final @Nullable CachedFiles cached;
 
@@ -70,7 +73,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout(), threads);
         prefetch.serve(store, listsAll);
         this.scrub = new BlobScrub(store, sources.clock().instant(), this::scrub);
-        this.probe = new WriteProbe(files.temporary(), lane, this::run);
+        this.folders = new Probes<>("blob-probe", PROBE_PAUSE, files::probe);
         this.cached = replica.frontEnd
                 .map(front -> new CachedFiles(files, front.mostBytes))
                 .orElse(null);
@@ -120,7 +123,8 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** Notes that the file of a message could not be written. If that lasts, {@link #trouble} says so. Does not block. */
     public void writeFailed(BlobId blob) {
-        probe.suspect(files.folder(blob));
+        folders.suspect(files.temporary());
+        folders.suspect(files.folder(blob));
     }
 
     /** The bytes of a blob, mapped and not loaded; waits a while for one that is missing here. Empty when it does not come, or cannot be read. */
@@ -206,7 +210,11 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** That files cannot be written, or are missing here and do not come, with the remedy; else empty. Does not block. */
     public Optional<String> trouble() {
-        return probe.trouble().or(fetcher::trouble);
+        Optional<String> unwritable = folders.failure()
+                .map(failure -> "large messages are deferred here when they need a folder that cannot be written: "
+                        + failure + ". Look at this node's disk, free inodes and permissions");
+        return Stream.concat(unwritable.stream(), fetcher.trouble().stream())
+                .reduce((one, other) -> one + "; " + other);
     }
 
     @Override
@@ -269,6 +277,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     @Override
     public void close() {
         lane.close();
+        folders.close();
         inventory.close();
         scrub.close();
         Closing.stop("work on blobs", threads, CLOSE_LIMIT);

@@ -30,23 +30,15 @@ final class HealthTest {
     private List<Hindrance> hindrances = List.of();
     private Optional<String> damage = Optional.empty();
     private Optional<String> logFailure = Optional.empty();
-    private Optional<String> slowDisk = Optional.empty();
     private Optional<String> dataLoss = Optional.empty();
-    private Optional<String> pauses = Optional.empty();
-    private Optional<String> blobs = Optional.empty();
+    private Optional<String> singleCopy = Optional.empty();
     private Optional<String> lag = Optional.empty();
     private Optional<String> failure = Optional.empty();
-    private Optional<String> offClock = Optional.empty();
     private Instant certificateEnds = NOW.plusSeconds(60);
-    private List<String> certificates = List.of();
     private CoordinatorHealth coordinator = new CoordinatorHealth.Up(NOW);
     private Optional<String> peerFault = Optional.empty();
-    private String otherCluster = "";
     private List<String> otherKeys = List.of();
     private boolean isRestoring;
-    private List<String> tasks = List.of();
-    private List<String> listeners = List.of();
-    private Optional<String> search = Optional.empty();
     private String type = "Nats";
 
     private final Health health = new Health(
@@ -54,24 +46,15 @@ final class HealthTest {
                     () -> new Readiness(Duration.ZERO, hindrances),
                     () -> damage,
                     () -> logFailure,
-                    () -> slowDisk,
-                    () -> dataLoss,
-                    () -> pauses,
-                    () -> blobs,
                     () -> lag,
                     () -> failure,
                     new TestMembers(7)::view,
-                    () -> offClock,
                     () -> Optional.of(certificateEnds),
-                    () -> certificates,
                     () -> new BusHealth(type, coordinator, List.of(), ""),
                     () -> peerFault,
-                    () -> otherCluster,
                     () -> otherKeys,
-                    () -> isRestoring,
-                    () -> tasks,
-                    () -> listeners,
-                    () -> search),
+                    () -> isRestoring),
+            List.of(new Health.Warning("data", List.of(() -> dataLoss, () -> singleCopy))),
             () -> NOW);
 
     private static Arguments fault(String check, boolean stopsMail, String words, Consumer<HealthTest> injected) {
@@ -89,21 +72,13 @@ final class HealthTest {
                 fault("store", true, "bad block", node -> node.damage = Optional.of("bad block")),
                 fault("store", true, "Input/output", node -> node.logFailure = Optional.of("Input/output error")),
                 fault("certificate", true, "agora certificate add", node -> node.certificateEnds = NOW.minusSeconds(1)),
-                fault(
-                        "renewal",
-                        false,
-                        "no answer",
-                        node -> node.certificates = List.of("the ACME server gave no answer")),
-                fault("flush", false, "has waited", node -> node.slowDisk = Optional.of("a write has waited")),
                 fault("data", false, "was empty", node -> node.dataLoss = Optional.of("data.path was empty")),
-                fault("processor", false, "stood still", node -> node.pauses = Optional.of("it stood still")),
-                fault("task", false, "nobody runs", node -> node.tasks = List.of("nobody runs task acme.renew")),
+                fault("data", false, "was empty; one disk", node -> {
+                    node.dataLoss = Optional.of("data.path was empty");
+                    node.singleCopy = Optional.of("one disk has the mail");
+                }),
                 fault("replica", false, "votes no more", node -> node.failure = Optional.of("an entry is unknown")),
-                fault("blobs", false, "of a backup", node -> node.blobs = Optional.of("copy them of a backup")),
-                fault("listener", false, "cannot listen", node -> node.listeners = List.of("lmtp cannot listen")),
-                fault("search", false, "stays behind", node -> node.search = Optional.of("it stays behind")),
                 fault("restore", false, "agora restore --abandon", node -> node.isRestoring = true),
-                fault("clock", false, "set NTP", node -> node.offClock = Optional.of("it is off; set NTP")),
                 fault(
                         "coordinator",
                         false,
@@ -114,8 +89,7 @@ final class HealthTest {
                     node.hindrances = List.of(new Hindrance(Hindrance.Kind.NO_MAJORITY, "why", Duration.ZERO));
                     node.peerFault = Optional.of("node RPC fails");
                 }),
-                fault("key", false, "at 192.0.2.9:7911", node -> node.otherKeys = List.of("192.0.2.9:7911")),
-                fault("namesake", false, "agora import", node -> node.otherCluster = "another one; agora import"));
+                fault("key", false, "at 192.0.2.9:7911", node -> node.otherKeys = List.of("192.0.2.9:7911")));
     }
 
     private static Arguments hindered(String check, Hindrance.Kind kind) {
