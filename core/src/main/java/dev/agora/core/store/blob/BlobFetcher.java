@@ -124,6 +124,11 @@ final class BlobFetcher {
         return Optional.of("large messages that cannot be read, because " + cause);
     }
 
+    /** Whether a blob is known to be missing or damaged. */
+    boolean isWanted(BlobId blob) {
+        return missing.containsKey(blob);
+    }
+
     /** Takes up a blob that is not here, unless {@code most} others are being fetched; returns whether it did. */
     boolean offer(LargeBlob blob, int most) {
         if (missing.size() - damaged.size() >= most) {

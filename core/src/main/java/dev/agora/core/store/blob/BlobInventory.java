@@ -1,6 +1,8 @@
 package dev.agora.core.store.blob;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.row.LargeBlob;
@@ -35,6 +37,10 @@ final class BlobInventory implements AutoCloseable {
     /** For each blob that was dropped and not taken up again, the nodes that lack it too. Most have the same set. */
     private final Set<Set<NodeId>> dropped = ConcurrentHashMap.newKeySet();
 
+    /** The nodes that were about to leave lately. Each has had a round of its own. */
+    private final Cache<NodeId, Boolean> leaving =
+            Caches.builder().expireAfterAccess(Duration.ofMinutes(10)).build();
+
     /** Confined to the lane. */
     private boolean isInRound;
 
@@ -50,6 +56,21 @@ final class BlobInventory implements AutoCloseable {
         if (!isHere(blob) && !fetcher.offer(blob, settings.mostMissing())) {
             requestRound();
         }
+    }
+
+    /** Has all rows compared if a blob's file has vanished unnoticed: what removed one file may have removed all. */
+    void suspect(LargeBlob blob) {
+        if (!fetcher.isWanted(blob.blob()) && !isHere(blob)) {
+            requestRound();
+        }
+    }
+
+    /** Has all rows compared once before a node leaves, for files may have vanished since the last round. */
+    void prepareLeave(NodeId holder) {
+        var _ = leaving.get(holder, _ -> {
+            requestRound();
+            return true;
+        });
     }
 
     /** Has all rows compared, after the round that may be under way. */

@@ -191,6 +191,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** Replaces a blob's file if it is damaged, and begins to fetch it if it is gone. */
     void scrub(LargeBlob blob) {
+        inventory.suspect(blob);
         if (fetcher.mend(blob)) {
             named(blob);
         }
@@ -198,6 +199,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** Why this node cannot do without the files of {@code holder} yet; empty when it can. Does not block. */
     public Optional<String> needOf(NodeId holder) {
+        inventory.prepareLeave(holder);
         boolean wasComplete = inventory.isCompleteFor(holder);
         int missing = fetcher.missing(holder);
         if (!wasComplete || !inventory.isCompleteFor(holder)) { // Blobs pass between the two, both ways.
@@ -234,6 +236,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         if (files.has(blob.blob(), blob.octets())) {
             return true;
         }
+        inventory.suspect(blob);
         boolean hasCome = fetcher.await(blob, settings.readWait());
         used(blob.blob(), blob.octets()); // Other readers may have pushed it out of the list meanwhile.
         return hasCome;

@@ -75,6 +75,36 @@ class BlobInventoryTest {
         assertThat(late.blobs.needOf(new NodeId(3))).as("was never asked").isPresent();
     }
 
+    @Test
+    void looksForVanishedFilesBeforeTheirHolderLeaves() throws IOException {
+        List<LargeBlob> vanished = fetchAndRemove();
+
+        await().atMost(PATIENCE).until(() -> late.blobs.needOf(HOLDER).isEmpty());
+
+        assertThat(vanished).allMatch(this::hasCome);
+    }
+
+    @Test
+    void fetchesAllVanishedFilesOnceAReaderMissesOne() throws IOException {
+        List<LargeBlob> vanished = fetchAndRemove();
+
+        assertThat(late.blobs.open(vanished.getFirst())).isPresent();
+
+        await().atMost(PATIENCE).until(() -> vanished.stream().allMatch(this::hasCome));
+    }
+
+    private List<LargeBlob> fetchAndRemove() throws IOException {
+        List<LargeBlob> held = hold(3);
+        held.forEach(late::name);
+        await().atMost(PATIENCE)
+                .until(() -> held.stream().allMatch(this::hasCome)
+                        && late.blobs.needOf(new NodeId(3)).isEmpty());
+        for (LargeBlob blob : held) {
+            Files.delete(late.files.path(blob.blob()));
+        }
+        return held;
+    }
+
     private boolean hasCome(LargeBlob blob) {
         return late.files.has(blob.blob(), blob.octets());
     }
