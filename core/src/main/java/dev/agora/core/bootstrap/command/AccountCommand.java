@@ -161,8 +161,13 @@ final class AccountCommand extends CommandGroup {
                             paramLabel = "TEXT",
                             defaultValue = "",
                             description = "Only those whose address or alias has this text.")
-                    String text) {
-        node.list("x:Account/get", NodeOptions.noArguments().put("text", text), AccountCommand::table);
+                    String text,
+            @Option(names = "--local", description = "Those that this node knows of, also when it reaches no majority.")
+                    boolean isLocal) {
+        node.list(
+                "x:Account/get",
+                NodeOptions.noArguments().put("text", text).put("local", isLocal),
+                AccountCommand::table);
     }
 
     private static String table(JsonNode result) {

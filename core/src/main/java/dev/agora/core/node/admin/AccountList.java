@@ -46,7 +46,7 @@ record AccountList(ReplicatedAccounts accounts) {
         Listing.Request request = Paging.request(arguments);
         if (!arguments.path("local").asBoolean() && !accounts.catchUp()) {
             throw new AdminException("this node cannot confirm with the others that it knows all accounts;"
-                    + " 'agora cluster status' says why");
+                    + " 'agora cluster status' says why, and 'agora account list --local' shows those that it knows");
         }
         return accounts.list(request);
     }
