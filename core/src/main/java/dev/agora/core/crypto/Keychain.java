@@ -25,6 +25,11 @@ public final class Keychain {
     public interface Keeper {
         /** Returns once it is on disk. */
         void keep(KeyRing ring) throws IOException;
+
+        /** Whether a ring was on disk, and somebody has removed it. */
+        default boolean hasLost() throws IOException {
+            return false;
+        }
     }
 
     /** Begins with {@code ring}; each other one is given to {@code keeper} before it holds. */
@@ -73,6 +78,14 @@ public final class Keychain {
                     failed.toString());
         }
         hold(next);
+    }
+
+    /** Stores the keys again if their keeper has lost them. Else a restart would go back to the key of the settings, even a removed one. Blocks for the disk. */
+    public synchronized void keepAgainIfLost() throws IOException {
+        if (keeper.hasLost()) {
+            keeper.keep(ring);
+            log.warn("the file of the cluster keys was removed while the node ran, and is written again");
+        }
     }
 
     private void hold(KeyRing next) {

@@ -35,6 +35,7 @@ import dev.agora.core.node.replica.ChangeRelay;
 import dev.agora.core.node.replica.DataDisk;
 import dev.agora.core.node.replica.DiskGuard;
 import dev.agora.core.node.replica.FormerKeys;
+import dev.agora.core.node.replica.KeptFiles;
 import dev.agora.core.node.replica.MessageBlobs;
 import dev.agora.core.node.replica.Replication;
 import dev.agora.core.node.replica.ServedRows;
@@ -158,6 +159,7 @@ public final class NodeAssembly {
         DiskGuard.Parts guarded = new DiskGuard.Parts(disk, membership, raft, store);
         DiskGuard guard = closing.add("disk guard", DiskGuard.start(guarded, config.minFreeBytes(), ticker));
         StoreSecret stored = StoreSecret.open(secret, directory.path(), random);
+        closing.add("kept files", KeptFiles.start(directory, stored));
         ServedRows rows = ServedRows.start(config, closing, store, raft, identity.node(), sources);
         ClusterClock time = clusterClock(membership, raft, rows.store());
         Replication replication = new Replication(identity.node(), membership, store, rows, raft, stored, time, guard);

@@ -225,8 +225,9 @@ final class NodeDriver implements Joining.Hears {
 
     private void decide(MembershipView view, boolean isBeat) {
         List<Resolver.Heard> others = standings.recent();
-        Resolution resolution = ratis.divergence()
-                .map(this::withoutReplica)
+        Resolution resolution = replica.tampering()
+                .<Resolution>map(Resolution.Wait::new)
+                .or(() -> ratis.divergence().map(this::withoutReplica))
                 .or(damaged::resolution)
                 .orElseGet(() -> fallback.chosenOr(
                         Resolver.decide(

@@ -201,7 +201,6 @@ public final class RaftNode implements AutoCloseable {
         lane.execute(driver::beat);
         var _ = lane.every(settings.heartbeat(), driver::beat);
         var _ = lane.every(settings.heartbeat(), keeper::beat);
-        var _ = lane.every(settings.heartbeat(), directory::keepLock);
         var _ = lane.every(settings.heartbeat(), () -> {
             LogStatus now = status();
             churn.look(now.leader().isPresent(), now.term());

@@ -298,7 +298,7 @@ final class Replica {
         RaftServer.Division division = ratis.division();
         boolean closed = division == null || division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED;
         lastVoters = voters(division);
-        lack = closed ? replacedLog().or(() -> DiskProbe.trouble(directory.path())) : Optional.empty();
+        lack = closed ? tampering().or(() -> DiskProbe.trouble(directory.path())) : Optional.empty();
         if (lack.isPresent()) {
             unfit = REOPEN_BEATS; // Open at once when the disk lets it.
             reopened = 0;
@@ -331,9 +331,18 @@ final class Replica {
         return true;
     }
 
-    /** A restore may still be writing, and a lone node's memory may have the last copy of some mail. So the operator says when to go on. */
-    private Optional<String> replacedLog() {
-        return ratis.logFailure().filter(FailedLog::isReplaced).map(_ -> "its log was removed or replaced");
+    /**
+     * Why a replica that has failed does nothing until an operator restarts the node; empty unless somebody has changed its files. A restore may
+     * still be writing, and the open store may have the last copy of some mail (ADR 136).
+     */
+    Optional<String> tampering() {
+        Optional<FailedLog> failed = ratis.logFailure();
+        if (failed.filter(FailedLog::isReplaced).isPresent()) {
+            return Optional.of("its log was removed or replaced");
+        }
+        boolean hasFailed =
+                failed.isPresent() || loss.isPresent() || applier.writeFailure().isPresent();
+        return hasFailed && applier.isDisplaced() ? Optional.of("its store was removed or replaced") : Optional.empty();
     }
 
     /** Whether a leader could send it entries now. One that is in use may be closed for a while. */
@@ -350,7 +359,7 @@ final class Replica {
     Optional<String> needsRestart() {
         return loss.or(applier::writeFailure)
                 .filter(_ -> applier.damage().isEmpty()
-                        && replacedLog().isEmpty()
+                        && tampering().isEmpty()
                         && DiskProbe.error(directory.path()).isEmpty());
     }
 

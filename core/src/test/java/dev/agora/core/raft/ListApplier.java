@@ -32,6 +32,7 @@ final class ListApplier implements LogApplier {
     private volatile Optional<String> damage = Optional.empty();
 
     volatile boolean isCheckDue;
+    volatile boolean isDisplaced;
     volatile Runnable onInstall = () -> {};
 
     /** Runs for each entry that Ratis passes, also for one that it only replays. */
@@ -93,6 +94,11 @@ final class ListApplier implements LogApplier {
     @Override
     public boolean isCheckDue() {
         return isCheckDue;
+    }
+
+    @Override
+    public boolean isDisplaced() {
+        return isDisplaced;
     }
 
     @Override

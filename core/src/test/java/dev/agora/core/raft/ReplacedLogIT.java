@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,6 +82,24 @@ class ReplacedLogIT {
         cluster.awaitEntries("one", "two");
     }
 
+    /** As after {@code rm -rf data.path/*}, when a copy has just made the first folders. */
+    @Test
+    void startsNothingInADirectoryThatIsBeingRefilled() throws IOException {
+        TestCluster.Running node = cluster.start(1, "n1", List.of());
+        cluster.commit("one");
+        Path raft = node.directory().path().resolve(DataDirectory.RAFT);
+        DurableFiles.deleteTree(raft);
+        node.applier().isDisplaced = true;
+        assertThat(submit(node, "lost")).isNotInstanceOf(CommitOutcome.Committed.class);
+
+        Files.createDirectory(raft);
+
+        await().atMost(LONG).during(A_WHILE).untilAsserted(() -> {
+            assertThat(node.node().readiness().now().isolation().orElse("")).contains("store was removed or replaced");
+            assertThat(node.node().restart()).isNotDone();
+        });
+    }
+
     @Test
     void countsNoCopyOfAFollowerWhoseLogIsGone() throws IOException {
         List<TestCluster.Running> nodes = startPair();
@@ -95,7 +114,7 @@ class ReplacedLogIT {
 
     /** A new term closes the segment before anything more is written to it. */
     @ParameterizedTest
-    @EnumSource(names = {"OVERWRITTEN_BY_AN_OLDER_COPY", "REPLACED_BY_AN_OLDER_COPY"})
+    @EnumSource(names = {"EMPTIED", "OVERWRITTEN_BY_AN_OLDER_COPY", "REPLACED_BY_AN_OLDER_COPY"})
     void noticesItAlsoWhenANewTermComesFirst(Harm harm) throws IOException {
         List<TestCluster.Running> nodes = startPair();
         cluster.commit("one");

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Seals stored secrets with the cluster keys. What was sealed is never sealed anew: the keys that were in use before
@@ -36,12 +38,16 @@ public final class StoreSecret {
     /** The same keys, sealed with the key that was in use when the last change began. That change may have ended half done. */
     public static final String FORMER_BEFORE = "FormerClusterKeysBefore";
 
+    private static final Logger log = LoggerFactory.getLogger(StoreSecret.class);
+
     private final ClusterSecret cluster;
+    private final Path file;
     private final List<ClusterKey> kept;
     private final RandomSource random;
 
-    private StoreSecret(ClusterSecret cluster, List<ClusterKey> kept, RandomSource random) {
+    private StoreSecret(ClusterSecret cluster, Path file, List<ClusterKey> kept, RandomSource random) {
         this.cluster = cluster;
+        this.file = file;
         this.kept = kept;
         this.random = random;
     }
@@ -54,7 +60,7 @@ public final class StoreSecret {
             kept = Optional.of(ClusterKey.ofBytes(random.bytes(ClusterKey.BYTES)));
             write(file, kept.get());
         }
-        return new StoreSecret(cluster, kept.stream().toList(), random);
+        return new StoreSecret(cluster, file, kept.stream().toList(), random);
     }
 
     /** The keys of the cluster, with which it seals. */
@@ -185,6 +191,14 @@ public final class StoreSecret {
     /** Writes the key of a node without a cluster key into a backup. It comes from memory, for nothing has checked its file since the start. */
     public void saveTo(Path backup) throws IOException {
         write(backup.resolve(FILE), kept.getFirst());
+    }
+
+    /** Writes the key of a node without a cluster key again if somebody has removed its file. Else the next start would make another key. */
+    public void keepFile() throws IOException {
+        if (!hasClusterKey() && !DurableFiles.exists(file)) {
+            write(file, kept.getFirst());
+            log.warn("{} was removed while the node ran, and is written again", file);
+        }
     }
 
     private static Optional<ClusterKey> read(Path file) throws IOException {

@@ -2,16 +2,13 @@ package dev.agora.core.raft.directory;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Repeats;
 import dev.agora.core.wireformat.raft.IdentityRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -34,7 +31,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
     private static final String REMEDY =
-            "restore it from a backup, or move the data directory away: the node then rejoins its cluster empty";
+            "restore it from a copy of this directory, or move the data directory away: the node then rejoins its cluster empty";
 
     /** The file that says whose directory it is. */
     public static final String IDENTITY = "identity";
@@ -43,7 +40,6 @@ public final class DataDirectory implements AutoCloseable {
 
     private final Path path;
     private final DataLoss loss;
-    private final Repeats lostLocks = new Repeats(Duration.ofMinutes(10));
     private volatile DirectoryLock lock; // Published to the thread that closes.
     private Identity identity;
 
@@ -231,20 +227,27 @@ public final class DataDirectory implements AutoCloseable {
      * Locks it again if somebody has removed the lock's file. That keeps a second process out, and tells the next start that what this node
      * writes into an emptied directory is a node's. For one thread, and not once it is closed.
      */
-    public void keepLock() {
+    public void keepLock() throws IOException {
         DirectoryLock former = lock;
-        if (!former.isDisplaced()) {
-            return;
-        }
-        try {
+        if (former.isDisplaced()) {
             lock = DirectoryLock.take(path);
             former.close();
             log.warn("the lock in {} was removed or replaced while the node ran, and is taken again", path);
-        } catch (IOException failed) {
-            if (lostLocks.next() > 0) {
-                log.warn("the lock in {} is gone, and cannot be taken again: {}", path, Causes.words(failed));
-            }
         }
+    }
+
+    /** Writes the identity again if somebody has removed its file and left the log. Returns whether the file is there now. */
+    public synchronized boolean keepIdentity() throws IOException {
+        if (DurableFiles.exists(path.resolve(IDENTITY))) {
+            return true;
+        }
+        Optional<ClusterEpoch> replica = identity.replica();
+        if (replica.isEmpty() || !DurableFiles.exists(group(replica.get()))) {
+            return false;
+        }
+        write(path, identity);
+        log.warn("{} was removed while the node ran, and is written again", path.resolve(IDENTITY));
+        return true;
     }
 
     /** Unlocks it. Idempotent. */

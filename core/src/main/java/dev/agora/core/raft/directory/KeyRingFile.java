@@ -27,6 +27,7 @@ public final class KeyRingFile implements Keychain.Keeper {
     private final Path file;
     private final ClusterKey configured;
     private final RandomSource random;
+    private volatile boolean wasThere; // Published to whoever asks for a loss.
 
     /** The file of that data directory, for a node whose settings hold {@code configured}; it need not be there. */
     public KeyRingFile(Path directory, ClusterKey configured, RandomSource random) {
@@ -40,6 +41,7 @@ public final class KeyRingFile implements Keychain.Keeper {
         if (!DurableFiles.exists(file)) {
             return Optional.empty();
         }
+        wasThere = true;
         String remedy = "remove it and start the node with the cluster's present key as cluster.key";
         byte[] content = CheckedFile.read(file, remedy);
         try {
@@ -78,6 +80,12 @@ public final class KeyRingFile implements Keychain.Keeper {
             copies.addSealed(ByteString.copyFrom(sealer(key).seal(copy, PURPOSE)));
         }
         CheckedFile.write(file, copies.build().toByteArray());
+        wasThere = true;
+    }
+
+    @Override
+    public boolean hasLost() throws IOException {
+        return wasThere && !DurableFiles.exists(file);
     }
 
     private SecretSealer sealer(ClusterKey key) {

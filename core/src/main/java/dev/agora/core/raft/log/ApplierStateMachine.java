@@ -273,7 +273,7 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
     public CompletableFuture<Void> flush(long index) {
         try {
             Objects.requireNonNull(segment)
-                    .requireInPlace(Objects.requireNonNull(division).getRaftLog());
+                    .requireInPlace(Objects.requireNonNull(division).getRaftLog(), index);
             return CompletableFuture.completedFuture(null);
         } catch (IOException failed) {
             return CompletableFuture.failedFuture(failed);

@@ -35,6 +35,11 @@ public interface LogApplier {
         return Optional.empty();
     }
 
+    /** Whether somebody has removed or replaced its files, so that closing it may drop the last copy of some entries. Looks at the disk. */
+    default boolean isDisplaced() {
+        return false;
+    }
+
     /** Says that the entries from now on belong to {@code epoch}: the log goes on from this state alone. */
     void beginEpoch(long epoch, Instant now);
 

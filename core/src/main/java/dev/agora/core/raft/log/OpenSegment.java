@@ -38,6 +38,9 @@ final class OpenSegment {
     /** How far it was written before that flush. */
     private long knownBytes;
 
+    /** The last entry of that flush. */
+    private long knownIndex;
+
     /** A segment's channel, its name, and the inode that the name had at the first flush. */
     private record Segment(FileChannel channel, Path file, Object inode) {}
 
@@ -56,8 +59,8 @@ final class OpenSegment {
         DurableFiles.syncParent(group);
     }
 
-    /** To be called before entries count as flushed. It opens no file while the segment stays the same. */
-    void requireInPlace(RaftLog log) throws IOException {
+    /** To be called before the entries up to {@code index} count as flushed. It opens no file while the segment stays the same. */
+    void requireInPlace(RaftLog log, long index) throws IOException {
         Object buffer = call(() -> BUFFER.get(STREAM.get(WORKER.get(log))));
         FileChannel channel = (FileChannel) call(() -> CHANNEL.get(buffer));
         Segment segment = known;
@@ -72,6 +75,7 @@ final class OpenSegment {
         }
         BasicFileAttributes named = attributes(segment.file);
         knownBytes = channel.position();
+        knownIndex = index;
         // The size gives away a file that was replaced before the first flush.
         if (!named.fileKey().equals(segment.inode) || named.size() != channel.size() || lacksKnownBytes(channel)) {
             throw new ReplacedException(segment.file);
@@ -80,11 +84,12 @@ final class OpenSegment {
 
     /** Ratis renames whatever has the name when a term or a segment ends. It may also have cut the segment, or deleted it. */
     private void requireClosedInPlace(Segment former) throws IOException {
-        String firstIndex = former.file.getFileName().toString().replaceAll("\\D", "");
-        for (Path closed : DurableFiles.entries(directory, "log_" + firstIndex + "-*")) {
+        String prefix = former.file.getFileName().toString().replace("inprogress_", "") + "-";
+        for (Path closed : DurableFiles.entries(directory, prefix + "*")) {
+            long lastIndex = Long.parseLong(closed.getFileName().toString().substring(prefix.length()));
             try (FileChannel file = FileChannel.open(closed)) {
                 if (!attributes(closed).fileKey().equals(former.inode)
-                        || (file.size() >= knownBytes && lacksKnownBytes(file))) {
+                        || (lastIndex >= knownIndex && lacksKnownBytes(file))) {
                     throw new ReplacedException(closed);
                 }
             }

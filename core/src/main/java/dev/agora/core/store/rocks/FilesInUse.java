@@ -3,6 +3,7 @@ package dev.agora.core.store.rocks;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.HeldFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -33,7 +34,7 @@ final class FilesInUse {
 
     /** Looks at the files, and saves from memory what a removed WAL held. Blocks. */
     synchronized void look() {
-        isRemoved = lock.isDisplaced();
+        isRemoved = areDisplaced();
         try {
             if (isRemoved || (wal.isPresent() && DurableFiles.exists(wal.get()))) {
                 return;
@@ -45,7 +46,7 @@ final class FilesInUse {
                         "the *.log in {} was removed, and its rows are saved from memory: keep cleaners out of data.path",
                         directory);
             }
-        } catch (IOException | StoreException failed) {
+        } catch (IOException | UncheckedIOException | StoreException failed) {
             log.debug(
                     "the WAL in {} is looked at again later",
                     directory,
@@ -53,7 +54,12 @@ final class FilesInUse {
         }
     }
 
-    /** That the directory is not the one that was opened, with the remedy; empty while it is. Does not block. */
+    /** Whether the directory is not the one that was opened. Blocks. */
+    boolean areDisplaced() {
+        return lock.isDisplaced();
+    }
+
+    /** That the last look found them displaced, with the remedy; else empty. Does not block. */
     Optional<String> removal() {
         return isRemoved
                 ? Optional.of(

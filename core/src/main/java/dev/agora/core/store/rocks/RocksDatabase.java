@@ -406,9 +406,8 @@ final class RocksDatabase {
         return Optional.ofNullable(damage);
     }
 
-    /** See {@link FilesInUse#removal}. */
-    Optional<String> removal() {
-        return files.removal();
+    FilesInUse files() {
+        return files;
     }
 
     /** Looks at its {@link FilesInUse}, and forgets the damage if it was only an error of the disk that has passed. */

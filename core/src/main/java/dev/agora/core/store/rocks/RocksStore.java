@@ -228,7 +228,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     /** That its files were removed or replaced while it was open, with the remedy; empty while they are in place. Does not block. */
     public Optional<String> removal() {
-        return database.removal();
+        return database.files().removal();
     }
 
     @Override
@@ -273,6 +273,11 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     @Override
     public Optional<String> writeFailure() {
         return database.writeFailure();
+    }
+
+    @Override
+    public boolean isDisplaced() {
+        return database.files().areDisplaced();
     }
 
     @Override

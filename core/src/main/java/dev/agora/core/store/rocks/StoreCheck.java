@@ -25,6 +25,9 @@ public final class StoreCheck implements AutoCloseable {
 
     private final Lane lane = new Lane("store-check");
 
+    /** A check may hold the other lane for hours. */
+    private final Lane reviews = new Lane("store-review");
+
     private final RocksStore store;
 
     /** The looks that were taken for nodes that want to leave. */
@@ -34,12 +37,12 @@ public final class StoreCheck implements AutoCloseable {
         this.store = store;
     }
 
-    /** Begins to check a store, on a thread of its own. */
+    /** Begins to check a store, on threads of its own. */
     public static StoreCheck start(RocksStore store) {
         StoreCheck check = new StoreCheck(store);
         check.lane.after(FIRST, () -> attempt(store::lookAfter));
         check.lane.every(BETWEEN_LOOKS, () -> attempt(store::lookAfter));
-        check.lane.every(BETWEEN_REVIEWS, store::review);
+        check.reviews.every(BETWEEN_REVIEWS, store::review);
         check.lane.after(EACH, check::verify);
         return check;
     }
@@ -81,5 +84,6 @@ public final class StoreCheck implements AutoCloseable {
     public void close() {
         store.cancelRewrite(); // A check may be in a compaction, which no interrupt ends.
         lane.close();
+        reviews.close();
     }
 }

@@ -56,22 +56,6 @@ class DataDirectoryTest {
     }
 
     @Test
-    void staysLockedAndANodesWhenItIsEmptiedWhileOpen() throws IOException {
-        try (DataDirectory directory = open()) {
-            for (Path entry : DurableFiles.entries(home)) {
-                DurableFiles.deleteTree(entry);
-            }
-            Files.createDirectory(home.resolve(DataDirectory.SEARCH)); // A running node makes that again.
-
-            directory.keepLock();
-
-            assertThat(DirectoryLock.isTaken(home)).isTrue();
-        }
-        DirectoryCheck.require(home);
-        assertThat(DirectoryLock.isTaken(home)).isFalse();
-    }
-
-    @Test
     void setsItsReplicaAsideWhenThatWasOrdered() throws IOException {
         ClusterId cluster = RANDOM.clusterId();
         Identity before;

@@ -83,16 +83,16 @@ class RocksDatabaseTest {
         try {
             Path away = Files.move(path, folder.resolve("away"));
             database.review();
-            assertThat(database.removal().orElse("")).contains(path.toString(), "restart the node");
+            assertThat(database.files().removal().orElse("")).contains(path.toString(), "restart the node");
 
             Files.createFile(Files.createDirectory(path).resolve("LOCK"));
             database.review();
-            assertThat(database.removal()).isPresent();
+            assertThat(database.files().removal()).isPresent();
 
             DurableFiles.deleteTree(path);
             Files.move(away, path);
             database.review();
-            assertThat(database.removal()).isEmpty();
+            assertThat(database.files().removal()).isEmpty();
         } finally {
             database.close();
         }
