@@ -12,8 +12,8 @@ import dev.agora.core.raft.directory.DataLoss;
 import dev.agora.core.raft.directory.DiskProbe;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.ApplyingThread;
-import dev.agora.core.raft.log.FailedLog;
 import dev.agora.core.raft.log.LogStatus;
+import dev.agora.core.raft.log.LogTrouble;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.log.RatisThreads;
@@ -307,7 +307,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Why this node's log cannot be written or read, with the remedy; empty while it can. */
     public Optional<String> logFailure() {
-        return ratis.logFailure().map(FailedLog::words);
+        return ratis.logFailure().map(LogTrouble::words);
     }
 
     /** {@link LogCompaction#trouble}. */

@@ -13,10 +13,10 @@ import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.raft.log.EpochOpening;
-import dev.agora.core.raft.log.FailedLog;
 import dev.agora.core.raft.log.GroupPlan;
 import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.LogInspection;
+import dev.agora.core.raft.log.LogTrouble;
 import dev.agora.core.raft.log.RaftMeta;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
@@ -336,8 +336,8 @@ final class Replica {
      * still be writing, and the open store may have the last copy of some mail (ADR 136).
      */
     Optional<String> tampering() {
-        Optional<FailedLog> failed = ratis.logFailure();
-        if (failed.filter(FailedLog::isReplaced).isPresent()) {
+        Optional<LogTrouble> failed = ratis.logFailure();
+        if (failed.filter(LogTrouble::isReplaced).isPresent()) {
             return Optional.of("its log was removed or replaced");
         }
         boolean hasFailed =

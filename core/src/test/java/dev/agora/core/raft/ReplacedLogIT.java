@@ -136,7 +136,7 @@ class ReplacedLogIT {
     void namesALogThatCannotBeShortenedUntilItCan() throws IOException {
         TestCluster.Running node = cluster.start(1, "n1", List.of());
         cluster.commit("one");
-        Path snapshots = openSegment(node).getParent().resolveSibling("sm");
+        Path snapshots = group(node).resolve("sm");
         Files.delete(snapshots);
         Files.createFile(snapshots);
 
@@ -179,9 +179,11 @@ class ReplacedLogIT {
     }
 
     private static Path openSegment(TestCluster.Running node) throws IOException {
-        Path group =
-                node.directory().group(node.directory().identity().replica().orElseThrow());
-        return DurableFiles.entries(group.resolve("current"), "log_inprogress_*")
+        return DurableFiles.entries(group(node).resolve("current"), "log_inprogress_*")
                 .getFirst();
+    }
+
+    private static Path group(TestCluster.Running node) {
+        return node.directory().group(node.directory().identity().replica().orElseThrow());
     }
 }

@@ -237,10 +237,11 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Writes the identity again if somebody has removed its file and left the log. Returns whether the file is there now. */
-    public synchronized boolean keepIdentity() throws IOException {
-        if (DurableFiles.exists(path.resolve(IDENTITY))) {
-            return true;
-        }
+    public boolean keepIdentity() throws IOException {
+        return DurableFiles.exists(path.resolve(IDENTITY)) || writeIdentityAgain();
+    }
+
+    private synchronized boolean writeIdentityAgain() throws IOException {
         Optional<ClusterEpoch> replica = identity.replica();
         if (replica.isEmpty() || !DurableFiles.exists(group(replica.get()))) {
             return false;

@@ -47,7 +47,7 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
 
     private final LogApplier applier;
     private final LogMark mark;
-    private final Consumer<FailedLog> onLogFailed;
+    private final Consumer<LogTrouble> onLogFailed;
     private final Runnable onEntry;
     private final CheckpointStorage storage = new CheckpointStorage();
     private volatile RaftServer.@Nullable Division division; // Set when Ratis begins to open the group.
@@ -61,7 +61,7 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
     private final AtomicBoolean logFailed = new AtomicBoolean();
     private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
 
-    ApplierStateMachine(LogApplier applier, LogMark mark, Consumer<FailedLog> onLogFailed, Runnable onEntry) {
+    ApplierStateMachine(LogApplier applier, LogMark mark, Consumer<LogTrouble> onLogFailed, Runnable onEntry) {
         this.onEntry = onEntry;
         this.onLogFailed = onLogFailed;
         this.applier = applier;
@@ -287,7 +287,7 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
         if (logFailed.compareAndSet(false, true)) {
-            FailedLog failed = FailedLog.of(cause);
+            LogTrouble failed = LogTrouble.of(cause);
             log.error("{}", failed.words());
             onLogFailed.accept(failed);
             Thread.ofVirtual().name("raft-log-failed").start(this::closeReplica);

@@ -14,7 +14,7 @@ public final class Machines {
     private volatile ApplierStateMachine current;
 
     /** Outlives the machine that met it, until the group has opened again; published to all threads. */
-    private volatile Optional<FailedLog> logFailure = Optional.empty();
+    private volatile Optional<LogTrouble> logFailure = Optional.empty();
 
     /** Each machine applies to {@code applier}. */
     public Machines(LogApplier applier, LogMark mark) {
@@ -38,11 +38,11 @@ public final class Machines {
     }
 
     /** Why the log cannot be written or read, with the remedy; empty while it can. */
-    Optional<FailedLog> logFailure() {
+    Optional<LogTrouble> logFailure() {
         return logFailure;
     }
 
-    private void logFailed(FailedLog failed) {
+    private void logFailed(LogTrouble failed) {
         logFailure = Optional.of(failed);
     }
 

@@ -3,6 +3,7 @@ package dev.agora.core.raft.log;
 import static dev.agora.core.raft.log.RatisInternals.call;
 import static dev.agora.core.raft.log.RatisInternals.open;
 
+import dev.agora.core.raft.log.LogInspection.Segment;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -30,10 +31,11 @@ final class OpenSegment {
     /** The segment's file name; for one that existed before, a blank and a remark follow. */
     private static final Field NAME = open(() -> BUFFER.getType().getDeclaredField("name"));
 
+    private final Path group;
     private final Path directory;
 
     /** The segment of the last flush; null before the first. */
-    private @Nullable Segment known;
+    private @Nullable Opened known;
 
     /** How far it was written before that flush. */
     private long knownBytes;
@@ -42,7 +44,7 @@ final class OpenSegment {
     private long knownIndex;
 
     /** A segment's channel, its name, and the inode that the name had at the first flush. */
-    private record Segment(FileChannel channel, Path file, Object inode) {}
+    private record Opened(FileChannel channel, Path file, Object inode) {}
 
     /** Somebody else has removed or replaced the segment, so entries that this replica has acknowledged may be gone from the disk. */
     static final class ReplacedException extends IOException {
@@ -54,7 +56,7 @@ final class OpenSegment {
     /** For a group that Ratis has just made or opened. */
     OpenSegment(RaftStorage storage) throws IOException {
         this.directory = storage.getStorageDir().getCurrentDir().toPath();
-        Path group = storage.getStorageDir().getRoot().toPath();
+        this.group = storage.getStorageDir().getRoot().toPath();
         DurableFiles.sync(group);
         DurableFiles.syncParent(group);
     }
@@ -63,14 +65,14 @@ final class OpenSegment {
     void requireInPlace(RaftLog log, long index) throws IOException {
         Object buffer = call(() -> BUFFER.get(STREAM.get(WORKER.get(log))));
         FileChannel channel = (FileChannel) call(() -> CHANNEL.get(buffer));
-        Segment segment = known;
+        Opened segment = known;
         if (segment == null || !segment.channel.equals(channel)) {
             DurableFiles.sync(directory);
             if (segment != null) {
                 requireClosedInPlace(segment);
             }
             Path file = directory.resolve(((String) call(() -> NAME.get(buffer))).split(" ")[0]);
-            segment = new Segment(channel, file, attributes(file).fileKey());
+            segment = new Opened(channel, file, attributes(file).fileKey());
             known = segment;
         }
         BasicFileAttributes named = attributes(segment.file);
@@ -83,14 +85,16 @@ final class OpenSegment {
     }
 
     /** Ratis renames whatever has the name when a term or a segment ends. It may also have cut the segment, or deleted it. */
-    private void requireClosedInPlace(Segment former) throws IOException {
-        String prefix = former.file.getFileName().toString().replace("inprogress_", "") + "-";
-        for (Path closed : DurableFiles.entries(directory, prefix + "*")) {
-            long lastIndex = Long.parseLong(closed.getFileName().toString().substring(prefix.length()));
-            try (FileChannel file = FileChannel.open(closed)) {
-                if (!attributes(closed).fileKey().equals(former.inode)
-                        || (lastIndex >= knownIndex && lacksKnownBytes(file))) {
-                    throw new ReplacedException(closed);
+    private void requireClosedInPlace(Opened former) throws IOException {
+        long start = Segment.of(former.file).orElseThrow().start();
+        for (Segment closed : LogInspection.segments(group)) {
+            if (closed.start() == start && closed.end().isPresent()) {
+                boolean wasCut = closed.end().getAsLong() < knownIndex;
+                try (FileChannel file = FileChannel.open(closed.file())) {
+                    if (!attributes(closed.file()).fileKey().equals(former.inode)
+                            || (!wasCut && lacksKnownBytes(file))) {
+                        throw new ReplacedException(closed.file());
+                    }
                 }
             }
         }
@@ -105,7 +109,7 @@ final class OpenSegment {
         }
     }
 
-    /** The last of those bytes hold a checksum or the header. An older copy has zeros in their place, or ends sooner. */
+    /** The last of the {@link #knownBytes} hold a checksum or the header. An older copy has zeros in their place, or ends sooner. */
     private boolean lacksKnownBytes(FileChannel file) throws IOException {
         ByteBuffer last = ByteBuffer.allocate(Long.BYTES);
         file.read(last, knownBytes - Long.BYTES);

@@ -247,7 +247,7 @@ public final class RatisLog {
     }
 
     /** Why the log cannot be written or read, with the remedy; empty while it can. */
-    public Optional<FailedLog> logFailure() {
+    public Optional<LogTrouble> logFailure() {
         return machines.logFailure();
     }
 
