@@ -9,6 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The first lines of the status: is mail taken, are notifications fast, who leads, what may fail. Pure. */
 final class StatusSummary {
@@ -29,7 +30,8 @@ final class StatusSummary {
     /** Two or three lines; times are those of {@code zone}. */
     static String of(JsonNode status, ZoneId zone, Colours colours) {
         StatusSummary summary = new StatusSummary(status, zone, colours);
-        return "Mail: " + summary.mail() + summary.unready() + summary.otherCluster() + " Notifications: "
+        return "Mail: " + summary.mail() + summary.unready() + summary.unreachable() + summary.otherCluster()
+                + " Notifications: "
                 + summary.notifications() + "\n"
                 + summary.reads()
                 + summary.leader() + " " + summary.quorum() + "\n";
@@ -42,12 +44,26 @@ final class StatusSummary {
 
     /** The failed checks for which the node of this status should be given no clients. */
     static List<String> failedChecks(JsonNode status) {
-        return status.path("troubles")
-                .valueStream()
-                .filter(trouble -> trouble.path("stopsMail").asBoolean()
-                        && trouble.path("node").equals(status.path("node")))
+        return ownTroubles(status)
+                .filter(trouble -> trouble.path("stopsMail").asBoolean())
                 .map(trouble -> trouble.path("kind").asText())
                 .toList();
+    }
+
+    private static Stream<JsonNode> ownTroubles(JsonNode status) {
+        return status.path("troubles")
+                .valueStream()
+                .filter(trouble -> trouble.path("node").equals(status.path("node")));
+    }
+
+    /** Forbidden ports leave a node ready, since it may serve other protocols. Yet "OK" alone would mislead. */
+    private String unreachable() {
+        return takesMail(status)
+                        && ownTroubles(status)
+                                .anyMatch(
+                                        trouble -> trouble.path("kind").asText().equals("listener"))
+                ? " But some clients " + colours.warning("may not get in") + ", see below."
+                : "";
     }
 
     private String unready() {

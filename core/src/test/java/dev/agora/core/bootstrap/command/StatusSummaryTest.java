@@ -87,4 +87,13 @@ class StatusSummaryTest {
         assertThat(text(status))
                 .startsWith("Mail: OK. But this node is not ready for clients (certificate). Notifications: OK.");
     }
+
+    @Test
+    void saysInTheFirstLineThatAListenerIsTroubled() throws JsonProcessingException {
+        JsonNode status = status("\"taken\":true", UP + """
+                ,"node":1,"troubles":[{"node":1,"kind":"listener","stopsMail":false}]
+                """);
+
+        assertThat(text(status)).startsWith("Mail: OK. But some clients may not get in, see below. Notifications: OK.");
+    }
 }
