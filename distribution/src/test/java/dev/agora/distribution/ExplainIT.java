@@ -73,13 +73,12 @@ class ExplainIT {
         }
     }
 
-    /** The guide's table names each check. A node lists {@code flapping} only while that has a cause. */
+    /** The guide's table names each check. */
     private static void hasTheChecksOfTheGuide(NodeProcess node) throws IOException {
         List<String> documented = Pattern.compile("(?m)^\\| `([a-z`, ]+)` \\|.*\\| (yes|no)\\b[^|]*\\|$")
                 .matcher(Files.readString(Path.of("..", "docs", "operating.md")))
                 .results()
                 .flatMap(row -> Stream.of(row.group(1).split("`, `")))
-                .filter(name -> !name.equals("flapping"))
                 .toList();
 
         Awaitility.await()
