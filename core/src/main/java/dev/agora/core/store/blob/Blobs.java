@@ -236,7 +236,9 @@ public final class Blobs implements BlobListener, AutoCloseable {
         if (files.has(blob.blob(), blob.octets())) {
             return true;
         }
-        inventory.suspect(blob);
+        if (cached == null) { // A front end lacks most files by design.
+            inventory.suspect(blob);
+        }
         boolean hasCome = fetcher.await(blob, settings.readWait());
         used(blob.blob(), blob.octets()); // Other readers may have pushed it out of the list meanwhile.
         return hasCome;

@@ -47,10 +47,8 @@ final class FilesInUse {
                         directory);
             }
         } catch (IOException | UncheckedIOException | StoreException failed) {
-            log.debug(
-                    "the WAL in {} is looked at again later",
-                    directory,
-                    failed); // Writes meet the same error, and tell of it.
+            // The database itself has warned of a failed flush.
+            log.debug("the WAL in {} is looked at again later", directory, failed);
         }
     }
 
