@@ -1,6 +1,5 @@
 package dev.agora.core.search;
 
-import com.sun.management.OperatingSystemMXBean;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
@@ -23,7 +22,6 @@ import dev.agora.core.store.row.StoredEmail;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -65,17 +63,6 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private static final Duration BETWEEN_SAVES = Duration.ofMinutes(1);
     /** A portion ends early after this time, because all accounts share the lane and a sender decides how long a message takes. */
     private static final Duration LONGEST_PORTION = Duration.ofMillis(100);
-
-    /** How much longer than a portion took it rests in busy times: the index takes a tenth of one processor then. */
-    private static final int BUSY_REST = 9;
-    /** With more idle processors than these, the index need not rest. */
-    private static final int SPARE_PROCESSORS = 2;
-
-    /** With this part of all processors in use, the index would take its time from the mail that comes in. */
-    private static final double FULL_LOAD = 0.75;
-
-    /** A portion costs several times more when it is saved than when it is read. With one every two seconds, the index took a twelfth of a busy node. */
-    private static final Duration REST_AT_FULL_LOAD = Duration.ofSeconds(15);
 
     private final Path folder;
     private final Store store;
@@ -310,7 +297,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
 
     private Duration restSince(long begunNanos, long appliedThen) {
         boolean isBusy = store.appliedIndex() != appliedThen;
-        return isBusy ? restAfter(Duration.ofNanos(ticker.nanos() - begunNanos)) : Duration.ZERO;
+        return isBusy ? IndexPace.restAfter(Duration.ofNanos(ticker.nanos() - begunNanos)) : Duration.ZERO;
     }
 
     private Duration restAfterFailure(Throwable thrown) {
@@ -335,22 +322,6 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             default -> UncaughtFailures.report("search", failed);
         }
         return REST;
-    }
-
-    private static Duration restAfter(Duration portion) {
-        double load =
-                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
-        return restAfter(portion, load, Runtime.getRuntime().availableProcessors());
-    }
-
-    /** How long to rest in busy times. {@code load} is the share of all processors in use, and negative when it is not known. */
-    static Duration restAfter(Duration portion, double load, int processors) {
-        if (load > FULL_LOAD) {
-            return REST_AT_FULL_LOAD;
-        }
-        return load >= 0 && (1 - load) * processors > SPARE_PROCESSORS
-                ? Duration.ZERO
-                : portion.multipliedBy(BUSY_REST);
     }
 
     /** Reads a portion of the accounts that wait; whether there are more. */

@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,16 +29,13 @@ import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.MultiTerms;
-import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
-import org.apache.lucene.search.ScoreMode;
 import org.apache.lucene.search.SearcherManager;
-import org.apache.lucene.search.SimpleCollector;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.TopDocs;
 import org.apache.lucene.store.AlreadyClosedException;
@@ -48,8 +44,6 @@ import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.store.NoLockFactory;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.IOFunction;
-import org.jspecify.annotations.Nullable;
-import org.roaringbitmap.longlong.Roaring64Bitmap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,9 +70,6 @@ final class WordIndex implements AutoCloseable {
 
     /** Messages that are shown within a few milliseconds. */
     private static final int FEW = 20;
-
-    /** Found messages whose order is remembered. */
-    private static final int MOST_ORDERED = 10_000;
 
     private final IndexWriter writer;
     private final SearcherManager searchers;
@@ -293,7 +284,7 @@ final class WordIndex implements AutoCloseable {
 
     /** The messages of an account that are in it, as of the last {@link #show}. */
     Stream<EmailId> emails(AccountId account) {
-        return find(account, List.of()).ids.stream().mapToObj(EmailId::new);
+        return find(account, List.of()).ids().stream().mapToObj(EmailId::new);
     }
 
     /** Whether a message is in without its text, as of the last {@link #show}. */
@@ -303,7 +294,7 @@ final class WordIndex implements AutoCloseable {
 
     /** The messages of an account that are in without their text, as of the last {@link #show}. For all threads. */
     List<EmailId> unread(AccountId account) {
-        return find(account, List.of(new TermQuery(EmailDocument.UNKNOWN))).ids.stream()
+        return find(account, List.of(new TermQuery(EmailDocument.UNKNOWN))).ids().stream()
                 .mapToObj(EmailId::new)
                 .toList();
     }
@@ -418,18 +409,18 @@ final class WordIndex implements AutoCloseable {
         return Turns.whole(() -> find(account, all).found());
     }
 
-    private Gathered find(AccountId account, List<Query> all) {
+    private FoundCollector find(AccountId account, List<Query> all) {
         return find(account, all, searcher -> searcher);
     }
 
     @SuppressWarnings("deprecation") // Its successor is for searches in several threads, which this searcher has not.
-    private Gathered find(AccountId account, List<Query> all, IOFunction<IndexSearcher, IndexSearcher> way) {
+    private FoundCollector find(AccountId account, List<Query> all, IOFunction<IndexSearcher, IndexSearcher> way) {
         BooleanQuery.Builder query = new BooleanQuery.Builder()
                 .add(new TermQuery(new Term(EmailDocument.ACCOUNT, account.toString())), Occur.FILTER);
         all.forEach(each -> query.add(each, Occur.FILTER));
         try {
             return searching(searcher -> {
-                Gathered found = new Gathered();
+                FoundCollector found = new FoundCollector();
                 way.apply(searcher).search(query.build(), found);
                 return found;
             });
@@ -447,51 +438,6 @@ final class WordIndex implements AutoCloseable {
             if (isOpen()) {
                 save();
             }
-        }
-    }
-
-    /** Gathers the ids of messages, and of the first ones when they were received. */
-    private static final class Gathered extends SimpleCollector {
-        private static final Comparator<Arrival> LATEST_FIRST =
-                Comparator.comparingLong(Arrival::received).reversed().thenComparing(Arrival::email);
-
-        private final Roaring64Bitmap ids = new Roaring64Bitmap();
-        private final List<Arrival> arrivals = new ArrayList<>();
-        private @Nullable NumericDocValues emails;
-        private @Nullable NumericDocValues moments;
-
-        private record Arrival(EmailId email, long received) {}
-
-        FoundEmails found() {
-            return new FoundEmails(ids, false, latest());
-        }
-
-        @Override
-        protected void doSetNextReader(LeafReaderContext context) throws IOException {
-            emails = context.reader().getNumericDocValues(EmailDocument.EMAIL);
-            moments = context.reader().getNumericDocValues(EmailDocument.RECEIVED);
-        }
-
-        @Override
-        public void collect(int document) throws IOException {
-            if (emails != null && emails.advanceExact(document)) {
-                ids.add(emails.longValue());
-                if (arrivals.size() < MOST_ORDERED && moments != null && moments.advanceExact(document)) {
-                    arrivals.add(new Arrival(new EmailId(emails.longValue()), moments.longValue()));
-                }
-            }
-        }
-
-        @Override
-        public ScoreMode scoreMode() {
-            return ScoreMode.COMPLETE_NO_SCORES;
-        }
-
-        /** All, the latest first; none when some were not remembered. */
-        List<EmailId> latest() {
-            return ids.getLongCardinality() > arrivals.size()
-                    ? List.of()
-                    : arrivals.stream().sorted(LATEST_FIRST).map(Arrival::email).toList();
         }
     }
 }

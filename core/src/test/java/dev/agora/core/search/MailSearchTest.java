@@ -368,16 +368,6 @@ final class MailSearchTest extends OnSearchIndex {
     }
 
     @Test
-    void restsInBusyTimesUnlessProcessorsAreIdle() {
-        Duration portion = Duration.ofMillis(20);
-
-        assertThat(MailSearch.restAfter(portion, 0.3, 8)).isZero();
-        assertThat(MailSearch.restAfter(portion, 0, 2)).hasMillis(180);
-        assertThat(MailSearch.restAfter(portion, -1, 8)).hasMillis(180);
-        assertThat(MailSearch.restAfter(portion, 0.8, 64)).hasSeconds(15);
-    }
-
-    @Test
     void readsNoFurtherMessageOnceItIsClosed() {
         store("Subject: one\n\none");
         store("Subject: two\n\ntwo");
