@@ -12,6 +12,8 @@ import dev.agora.core.wireformat.read.AwaitRequest;
 import dev.agora.core.wireformat.read.ReadAnswer;
 import dev.agora.core.wireformat.read.ReadRequest;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,7 +56,8 @@ public final class ReadServer implements AutoCloseable {
         }
         Place least = Place.of(request.getLeast());
         store.awaitApplied(least.index(), patience.dividedBy(2));
-        ReadAnswer first = wait(begin(name).ask(request));
+        ReadAnswer first =
+                wait(begin(name, Duration.ofMillis(request.getTimeoutMillis())).ask(request));
         if (Place.of(first.getPlace()).compareTo(least) < 0) {
             end(name);
             return only(ReadAnswer.Kind.BEHIND);
@@ -70,11 +73,12 @@ public final class ReadServer implements AutoCloseable {
         return ReadAnswer.newBuilder().setKind(kind).build();
     }
 
-    private OpenRead begin(Name name) {
+    /** A distant front end may have a longer timeout than this node, and then calls less often. */
+    private OpenRead begin(Name name, Duration callersTimeout) {
         if (reads.size() >= MOST_READS) {
             throw new IllegalStateException(MOST_READS + " reads of front ends are open already");
         }
-        OpenRead read = new OpenRead(patience);
+        OpenRead read = new OpenRead(Collections.max(List.of(patience, callersTimeout)));
         CompletableFuture<Thread> thread = new CompletableFuture<>();
         reads.put(name, new Held(read, thread));
         threads.execute(() -> {

@@ -273,7 +273,7 @@ public final class RemoteStore implements Store, AutoCloseable {
             }
             request.setRead(name);
             if (open.add(this)) {
-                request.setLeast(least.get().toRecord()).setTip(tip);
+                request.setLeast(least.get().toRecord()).setTip(tip).setTimeoutMillis((int) timeout.toMillis());
             }
             Queue<Long> over = ended.getOrDefault(node, new ConcurrentLinkedQueue<>());
             for (Long next = over.poll();

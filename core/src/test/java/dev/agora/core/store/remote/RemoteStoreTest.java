@@ -264,6 +264,24 @@ class RemoteStoreTest {
     }
 
     @Test
+    void keepsASnapshotForAsLongAsTheFrontEndsTimeout() {
+        first.write(new Command.CreateAccount("ada@example.org", "hash"));
+        remote.close();
+        remote = new RemoteStore(choice, wire.of(SELF), LONG, Ticker.system(), 7);
+        AtomicInteger tries = new AtomicInteger();
+
+        List<StoredAccount> found = remote.read(reads -> {
+            reads.hasAccounts();
+            tries.incrementAndGet();
+            await().pollDelay(TIMEOUT.multipliedBy(2)).until(() -> true);
+            return reads.ofEachAccount(row -> row);
+        });
+
+        assertThat(found).hasSize(1);
+        assertThat(tries).hasValue(1);
+    }
+
+    @Test
     void aWriteIsShownByTheNextReadOfAnyReplica() {
         bePatient();
         first.write(new Command.CreateAccount("ada@example.org", "hash"));
