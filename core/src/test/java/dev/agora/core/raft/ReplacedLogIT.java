@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,9 @@ class ReplacedLogIT {
         EMPTIED,
         OVERWRITTEN_BY_AN_OLDER_COPY,
         REPLACED_BY_AN_OLDER_COPY,
-        REPLACED_BY_AN_EQUAL_COPY
+        REPLACED_BY_AN_EQUAL_COPY,
+        REMOVED_WITH_ITS_GROUP,
+        JOINED_BY_ANOTHER_LOG
     }
 
     @BeforeEach
@@ -163,6 +166,11 @@ class ReplacedLogIT {
             case OVERWRITTEN_BY_AN_OLDER_COPY -> Files.write(segment, older);
             case REPLACED_BY_AN_OLDER_COPY -> replace(segment, older);
             case REPLACED_BY_AN_EQUAL_COPY -> replace(segment, Files.readAllBytes(segment));
+            case REMOVED_WITH_ITS_GROUP ->
+                DurableFiles.deleteTree(segment.resolve("../..").normalize());
+            case JOINED_BY_ANOTHER_LOG ->
+                Files.createDirectory(
+                        segment.resolve("../../../" + new UUID(1, 2)).normalize());
         }
     }
 

@@ -119,13 +119,7 @@ public final class DirectoryImport {
     public String run(UnusedReplica source, Optional<History> own) throws IOException {
         try (RocksStore store =
                 RocksStore.open(source.folder().resolve(DataDirectory.STORE), (account, types, position) -> {})) {
-            if (own.isPresent() && source.isAsShown()) {
-                new RememberedIds(cluster, store).renewClashing(own.get());
-            }
-            if (!source.applyLog(store)) {
-                counts.leftOut(
-                        "the log behind entry " + store.history().lastIndex(), "it is damaged, or of another history");
-            }
+            applyLog(source, store, own);
             long common = own.map(history -> history.common(store.history())).orElse(0L);
             if (!takesAnyAge
                     && own.filter(history -> history.hasForgotten(store.history()))
@@ -154,6 +148,20 @@ public final class DirectoryImport {
             }
         }
         return accounts + " accounts made, " + counts;
+    }
+
+    /** Compares UIDs as clients saw them last. The store says that best; a folder without one has only its log. */
+    private void applyLog(UnusedReplica source, RocksStore store, Optional<History> own) throws IOException {
+        if (own.isPresent() && source.isAsShown()) {
+            new RememberedIds(cluster, store).renewClashing(own.get());
+        }
+        if (!source.applyLog(store)) {
+            counts.leftOut(
+                    "the log behind entry " + store.history().lastIndex(), "it is damaged, or of another history");
+        }
+        if (own.isPresent() && source.isOnlyALog()) {
+            new RememberedIds(cluster, store).renewClashing(own.get());
+        }
     }
 
     /** How many things were left out so far. */

@@ -40,11 +40,16 @@ public final class DataDirectory implements AutoCloseable {
 
     private final Path path;
     private final DataLoss loss;
+
+    /** Held to the end: a directory that was moved away under the node is still in use. */
+    private final DirectoryLock first;
+
     private volatile DirectoryLock lock; // Published to the thread that closes.
     private Identity identity;
 
     private DataDirectory(Path path, DirectoryLock lock, Identity identity, DataLoss loss) {
         this.path = path;
+        this.first = lock;
         this.lock = lock;
         this.identity = identity;
         this.loss = loss;
@@ -66,6 +71,7 @@ public final class DataDirectory implements AutoCloseable {
             setAsideIfOrdered(path, random, loss);
             Identity identity;
             if (DurableFiles.exists(path.resolve(IDENTITY))) {
+                OtherLogs.setAside(path, read(path));
                 setAsideIfLogIsGone(path, random, loss);
                 identity = read(path);
                 if (node.isPresent() && !node.get().equals(identity.node())) {
@@ -76,6 +82,7 @@ public final class DataDirectory implements AutoCloseable {
             } else {
                 refuseOrphanedData(path);
                 forgetIndex(path.resolve(SEARCH));
+                OrphanedBlobs.expect(path);
                 identity = Identity.empty(node.orElse(otherwise), random.dataId());
                 write(path, identity);
             }
@@ -145,7 +152,7 @@ public final class DataDirectory implements AutoCloseable {
                 .isPresent();
     }
 
-    private static Path group(Path path, ClusterEpoch replica) {
+    static Path group(Path path, ClusterEpoch replica) {
         return path.resolve(RAFT).resolve(replica.uuid().toString());
     }
 
@@ -183,7 +190,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void write(Path path, Identity identity) throws IOException {
+    static void write(Path path, Identity identity) throws IOException {
         byte[] content = Records.write(identity).toByteArray();
         CheckedFile.write(path.resolve(COPY), content); // First, so that it never lacks a promise that was given.
         CheckedFile.write(path.resolve(IDENTITY), content);
@@ -230,8 +237,10 @@ public final class DataDirectory implements AutoCloseable {
     public void keepLock() throws IOException {
         DirectoryLock former = lock;
         if (former.isDisplaced()) {
-            lock = DirectoryLock.take(path);
-            former.close();
+            lock = first.isDisplaced() ? DirectoryLock.take(path) : first;
+            if (!former.equals(first)) {
+                former.close();
+            }
             log.warn("the lock in {} was removed or replaced while the node ran, and is taken again", path);
         }
     }
@@ -254,7 +263,9 @@ public final class DataDirectory implements AutoCloseable {
     /** Unlocks it. Idempotent. */
     @Override
     public void close() throws IOException {
-        lock.close();
+        try (first) {
+            lock.close();
+        }
     }
 
     /** The ids in an earlier search index would name other users' mail. Only Lucene's commit points go, for a new directory may hold files that are not ours. */

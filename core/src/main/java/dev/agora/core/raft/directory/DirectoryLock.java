@@ -1,5 +1,6 @@
 package dev.agora.core.raft.directory;
 
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.HeldFile;
 import java.io.Closeable;
@@ -13,16 +14,26 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Keeps a second process out of a data directory. The locked file holds the pid of its owner. Safe for all threads. */
 public final class DirectoryLock implements Closeable {
     static final String FILE = "lock";
+
+    private static final Logger log = LoggerFactory.getLogger(DirectoryLock.class);
 
     /** The locks of this process, by their files' inodes. POSIX releases a lock when its process closes any descriptor of the file, so nobody may open these to look. */
     private static final Map<Object, DirectoryLock> OWN = new ConcurrentHashMap<>();
 
     private final FileChannel file;
     private final HeldFile name;
+
+    private static final class InUseException extends IOException {
+        InUseException(String message) {
+            super(message);
+        }
+    }
 
     private DirectoryLock(FileChannel file, HeldFile name) {
         this.file = file;
@@ -36,7 +47,7 @@ public final class DirectoryLock implements Closeable {
                 FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
             if (!DurableFiles.tryLock(file)) {
-                throw new IOException("data directory " + directory + " is in use by pid " + holder(file)
+                throw new InUseException("data directory " + directory + " is in use by pid " + holder(file)
                         + "; stop that process or choose another data.path");
             }
             file.truncate(0);
@@ -48,6 +59,24 @@ public final class DirectoryLock implements Closeable {
         } catch (IOException | RuntimeException failure) {
             file.close();
             throw failure;
+        }
+    }
+
+    /**
+     * Locks {@code blobs} where it is a link or a mount. A copy of the data directory has the same files then, and its node would sweep away those
+     * that it does not know. Log and store have locks of their own.
+     *
+     * @throws IOException when another node uses them
+     */
+    public static Closeable takeSharedBlobs(Path data) throws IOException {
+        Path blobs = data.resolve(SetAside.BLOBS);
+        try {
+            return DirectoryCheck.partsElsewhere(data).contains(SetAside.BLOBS) ? take(blobs) : () -> {};
+        } catch (InUseException used) {
+            throw used;
+        } catch (IOException unwritable) { // That must stop only large messages.
+            log.warn("{} is not locked, so start no copy of this node: {}", blobs, Causes.words(unwritable));
+            return () -> {};
         }
     }
 

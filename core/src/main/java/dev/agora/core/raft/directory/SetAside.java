@@ -66,12 +66,16 @@ public final class SetAside {
 
     /** Moves a damaged part of a data directory into a new folder there, and returns that folder. */
     public static Path damaged(Path data, Path part, Instant now) throws IOException {
-        Path folder = Files.createDirectories(data.resolve(DAMAGED + STAMP.format(now)));
+        Path folder = Files.createDirectories(damagedFolder(data, now));
         Files.move(part, folder.resolve(part.getFileName()));
         DurableFiles.sync(folder);
         DurableFiles.sync(data);
         trim(folder);
         return folder;
+    }
+
+    static Path damagedFolder(Path data, Instant now) {
+        return data.resolve(DAMAGED + STAMP.format(now));
     }
 
     /** RocksDB reserves up to 96 MiB behind the end of its write-ahead log, and only a clean close gives that back. Cutting a file to its own length does too. */
@@ -186,7 +190,7 @@ public final class SetAside {
         DurableFiles.sync(from);
     }
 
-    private static void link(Path from, Path to) throws IOException {
+    static void link(Path from, Path to) throws IOException {
         if (!DurableFiles.exists(from)) {
             return;
         }

@@ -3,6 +3,7 @@ package dev.agora.core.raft.log;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.LogMark;
+import dev.agora.core.raft.directory.OrphanedBlobs;
 import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.raft.log.LogApplier.AppliedEntry;
 import dev.agora.core.runtime.DurableFiles;
@@ -43,6 +44,7 @@ public final class EpochOpening {
         ClusterEpoch before = directory.identity().replica().orElseThrow();
         ClusterEpoch begun = new ClusterEpoch(before.cluster(), epoch);
         Path old = directory.group(before);
+        OrphanedBlobs.expect(directory.path());
         boolean isWhole = replay(old, before);
         AppliedEntry last = applier.lastApplied();
         if (last.index() == 0 && LogInspection.of(old).lastIndex() < 0 && hadEntries()) {
@@ -63,6 +65,7 @@ public final class EpochOpening {
             log.warn("the log cannot be read behind entry {}; its files are kept in {}", last.index(), kept);
         } else if (DurableFiles.exists(old)) {
             DurableFiles.deleteTree(Files.move(old, group.resolve(LogRepair.DISCARDED)));
+            DurableFiles.syncParent(old); // Else it might come back, and be taken for a log that a copy has covered.
         }
         log.warn(
                 "cluster {} goes on from this node's data alone, behind entry {}: epoch {}",
@@ -74,7 +77,8 @@ public final class EpochOpening {
     /** Applies the log; false when it may hold more. A second try must apply nothing: the entry that the first one added would lead it over a gap. */
     private boolean replay(Path group, ClusterEpoch before) throws IOException {
         if (applier.epoch() <= before.epoch()) {
-            return LogReplay.run(group, applier);
+            // A store of an earlier epoch may have other entries at the same indexes.
+            return LogReplay.run(group, applier) && applier.epoch() == before.epoch();
         }
         LogInspection.Finding found = LogInspection.of(group);
         return found.damage().isEmpty()

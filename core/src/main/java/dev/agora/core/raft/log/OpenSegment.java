@@ -3,6 +3,7 @@ package dev.agora.core.raft.log;
 import static dev.agora.core.raft.log.RatisInternals.call;
 import static dev.agora.core.raft.log.RatisInternals.open;
 
+import dev.agora.core.raft.directory.OtherLogs;
 import dev.agora.core.raft.log.LogInspection.Segment;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
@@ -13,6 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Objects;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -33,6 +37,14 @@ final class OpenSegment {
 
     private final Path group;
     private final Path directory;
+
+    /** The directory of all groups, and the others that were in it when this one was opened. */
+    private final Path groups;
+
+    private final List<Path> others;
+
+    /** When {@link #groups} had last changed, at the last flush; null before the first. */
+    private @Nullable FileTime groupsChanged;
 
     /** The segment of the last flush; null before the first. */
     private @Nullable Opened known;
@@ -57,12 +69,15 @@ final class OpenSegment {
     OpenSegment(RaftStorage storage) throws IOException {
         this.directory = storage.getStorageDir().getCurrentDir().toPath();
         this.group = storage.getStorageDir().getRoot().toPath();
+        this.groups = Objects.requireNonNull(group.getParent());
+        this.others = OtherLogs.beside(group);
         DurableFiles.sync(group);
         DurableFiles.syncParent(group);
     }
 
     /** To be called before the entries up to {@code index} count as flushed. It opens no file while the segment stays the same. */
     void requireInPlace(RaftLog log, long index) throws IOException {
+        requireNoNewLog();
         Object buffer = call(() -> BUFFER.get(STREAM.get(WORKER.get(log))));
         FileChannel channel = (FileChannel) call(() -> CHANNEL.get(buffer));
         Opened segment = known;
@@ -82,6 +97,15 @@ final class OpenSegment {
         if (!named.fileKey().equals(segment.inode) || named.size() != channel.size() || lacksKnownBytes(channel)) {
             throw new ReplacedException(segment.file);
         }
+    }
+
+    /** A copy of another epoch or cluster leaves this segment alone, and brings an identity that names its own log (ADR 137). */
+    private void requireNoNewLog() throws IOException {
+        FileTime changed = Files.getLastModifiedTime(groups);
+        if (!changed.equals(groupsChanged) && !others.containsAll(OtherLogs.beside(group))) {
+            throw new ReplacedException(group);
+        }
+        groupsChanged = changed;
     }
 
     /** Ratis renames whatever has the name when a term or a segment ends. It may also have cut the segment, or deleted it. */
@@ -104,8 +128,8 @@ final class OpenSegment {
         try {
             return Files.readAttributes(file, BasicFileAttributes.class);
         } catch (NoSuchFileException gone) {
-            // Without the directory the disk may only be away, and the replica waits for it (ADR 89).
-            throw DurableFiles.exists(directory) ? new ReplacedException(file) : gone;
+            // Without the directory of groups the disk may only be away, and the replica waits for it (ADR 89).
+            throw DurableFiles.exists(groups) ? new ReplacedException(file) : gone;
         }
     }
 

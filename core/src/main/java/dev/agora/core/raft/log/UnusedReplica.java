@@ -5,6 +5,7 @@ import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.DirectoryLock;
 import dev.agora.core.raft.directory.Identity;
+import dev.agora.core.raft.directory.OtherLogs;
 import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
@@ -76,6 +77,12 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
     /** Whether its store is still as clients saw it last. The log may hold entries that were never committed. */
     public boolean isAsShown() throws IOException {
         return !DurableFiles.exists(folder.resolve(REPLAYED)) && !DurableFiles.exists(folder.resolve(IMPORTED));
+    }
+
+    /** Whether it came without a store, so that only its log tells what clients saw; false once it is imported. */
+    public boolean isOnlyALog() throws IOException {
+        return DurableFiles.exists(folder.resolve(OtherLogs.LOG_ONLY))
+                && !DurableFiles.exists(folder.resolve(IMPORTED));
     }
 
     /** Notes that its import has ended, with a word on what that brought. */

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.raft.directory.OrphanedBlobs;
 import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.DurableFiles;
@@ -18,6 +19,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -343,6 +345,12 @@ public final class BlobFiles {
             }
         }
         return removed;
+    }
+
+    /** See {@link OrphanedBlobs#keep}. */
+    void keepOrphans(Predicate<BlobId> isNamed) throws IOException {
+        PathMatcher names = root.getFileSystem().getPathMatcher("glob:" + DIGIT.repeat(2 * BlobId.BYTES - PREFIX));
+        OrphanedBlobs.keep(root, file -> names.matches(file.getFileName()) && !isNamed.test(blobAt(file)));
     }
 
     /** Removes a blob although it may be pinned. Whoever has its file open reads on. */

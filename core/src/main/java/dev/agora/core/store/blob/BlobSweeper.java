@@ -40,6 +40,7 @@ record BlobSweeper(
             return;
         }
         try {
+            files.keepOrphans(this::isNamed);
             int removed = files.sweep(settings.retention(), FILES_OF_ROUND, this::isNamed);
             if (removed > 0) {
                 log.info("{} files of blobs that nobody names were removed", removed);

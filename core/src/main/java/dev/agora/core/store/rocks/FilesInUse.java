@@ -4,6 +4,7 @@ import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.HeldFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -52,9 +53,10 @@ final class FilesInUse {
         }
     }
 
-    /** Whether the directory is not the one that was opened. Blocks. */
+    /** Whether the directory is not the one that was opened. A cleaner that took only the empty {@code LOCK} has done no harm. Blocks. */
     boolean areDisplaced() {
-        return lock.isDisplaced();
+        return lock.isDisplaced()
+                && (Files.exists(directory.resolve("LOCK")) || Files.notExists(directory.resolve("CURRENT")));
     }
 
     /** That the last look found them displaced, with the remedy; else empty. Does not block. */

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -33,6 +34,38 @@ class DataDirectoryTest {
 
     private DataDirectory open() throws IOException {
         return DataDirectory.open(home, Optional.empty(), NODE, RANDOM);
+    }
+
+    @Test
+    void keepsItsLockWhenItIsMovedAwayAndBack() throws IOException {
+        Path path = home.resolve("data");
+        try (DataDirectory directory = DataDirectory.open(path, Optional.empty(), NODE, RANDOM)) {
+            Path away = Files.move(path, home.resolve("away"));
+            Files.createDirectory(path);
+            directory.keepLock();
+            assertThat(DirectoryLock.isTaken(away)).isTrue();
+            assertThat(DirectoryLock.isTaken(path)).isTrue();
+
+            Path interim = Files.move(path, home.resolve("interim"));
+            Files.move(away, path);
+            directory.keepLock();
+            assertThat(DirectoryLock.isTaken(interim)).isFalse();
+            assertThat(DirectoryLock.isTaken(path)).isTrue();
+        }
+        assertThat(DirectoryLock.isTaken(path)).isFalse();
+    }
+
+    @Test
+    void keepsACloneAwayFromBlobsThatItsLinkLeadsTo() throws IOException {
+        Path shared = Files.createDirectory(home.resolve("shared"));
+        for (String node : List.of("live", "clone")) {
+            Files.createSymbolicLink(Files.createDirectory(home.resolve(node)).resolve(SetAside.BLOBS), shared);
+        }
+
+        try (var _ = DirectoryLock.takeSharedBlobs(home.resolve("live"))) {
+            assertThatThrownBy(() -> DirectoryLock.takeSharedBlobs(home.resolve("clone")))
+                    .hasMessageContaining("in use by pid");
+        }
     }
 
     @Test

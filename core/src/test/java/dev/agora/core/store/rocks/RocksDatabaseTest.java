@@ -99,6 +99,25 @@ class RocksDatabaseTest {
     }
 
     @Test
+    void bearsACleanerThatTakesItsLockAndThenItsWal(@TempDir Path folder) throws IOException {
+        RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
+        try {
+            write(database, 1);
+            Files.delete(folder.resolve("LOCK"));
+            for (Path wal : DurableFiles.entries(folder, "*.log")) {
+                Files.delete(wal);
+            }
+
+            database.review();
+
+            assertThat(database.files().removal()).isEmpty();
+            assertThat(DurableFiles.entries(folder, "*.log")).isNotEmpty();
+        } finally {
+            database.close();
+        }
+    }
+
+    @Test
     void removesAFileOfMessagesThatACrashHasCutOff(@TempDir Path folder) throws IOException {
         RocksDatabase before = RocksDatabase.open(folder, new SpaceWait());
         write(before, 10);
