@@ -26,6 +26,9 @@ import java.util.regex.Pattern;
  * is written beside the former one, whose blobs and unchanged tables it shares, and takes its place when {@code SHA256SUMS} is replaced.
  */
 public final class BackupDirectory {
+    /** In the label of a backup that was made without a majority. */
+    public static final String UNCONFIRMED = "unconfirmed";
+
     static final String SUMS = "SHA256SUMS";
     static final String STATE = "state-";
     static final String BLOBS = "blobs/";

@@ -65,8 +65,9 @@ public final class BackupWriter implements AutoCloseable {
         directory.requireNoLinks();
         root = directory.root();
         DurableFiles.createPrivateDirectory(root);
-        requireOwn(directory, label.getOrDefault("cluster", ""));
-        lock = BackupLock.forWriting(root);
+        String cluster = label.getOrDefault("cluster", "");
+        requireOwn(directory, cluster, label.containsKey(BackupDirectory.UNCONFIRMED));
+        lock = BackupLock.forWriting(root, cluster);
         try {
             if (DurableFiles.exists(root.resolve(BackupDirectory.SUMS))) {
                 directory.each(this::remember);
@@ -91,19 +92,24 @@ public final class BackupWriter implements AutoCloseable {
     }
 
     /** A lone node that has lost its disk comes back as a new, empty cluster, whose nightly backup must not remove the one that is needed now. */
-    private void requireOwn(BackupDirectory directory, String cluster) throws IOException {
-        if (directory.holdsOne()) {
-            String former = directory.label().getOrDefault("cluster", "");
-            if (!former.equals(cluster)) {
-                throw new IOException(root + " holds a backup of cluster " + former + ", and this is cluster " + cluster
-                        + ": restore it if this cluster has lost its data, and move it away or name another directory");
-            }
-        } else if (!Files.exists(root.resolve(BackupLock.FILE))) {
-            List<Path> others = DurableFiles.entries(root, "{blobs,state-*}");
-            if (!others.isEmpty()) {
-                throw new IOException(
-                        others.getFirst() + " is of no backup, and would be removed: name a new directory");
-            }
+    private void requireOwn(BackupDirectory directory, String cluster, boolean isUnconfirmed) throws IOException {
+        List<Path> parts = DurableFiles.entries(root, "{blobs,state-*}");
+        if (!directory.holdsOne() && parts.isEmpty()) {
+            return;
+        }
+        if (isUnconfirmed) {
+            throw new IOException(
+                    root + " may hold newer mail than a node without a majority has: name a new directory");
+        }
+        // Without its list, a backup that was interrupted or damaged still has mail.
+        String former = directory.holdsOne()
+                ? directory.label().getOrDefault("cluster", "")
+                : BackupLock.lastCluster(root, cluster)
+                        .orElseThrow(() -> new IOException(
+                                parts.getFirst() + " is of no backup, and would be removed: name a new directory"));
+        if (!former.equals(cluster)) {
+            throw new IOException(root + " holds a backup of cluster " + former + ", and this is cluster " + cluster
+                    + ": restore it if this cluster has lost its data, and move it away or name another directory");
         }
     }
 

@@ -63,8 +63,15 @@ final class BackupCommand extends NodeCommand implements Runnable {
                                 + outcome.path("entry").asText() + ", "
                                 + outcome.path("files").asText() + " files, "
                                 + outcome.path("copied").asText() + " of them copied\n");
-        if (outcome.path("lacking").asLong() > 0) {
-            throw new CommandFailure(outcome.path("lacking").asText()
+        long lacking = outcome.path("lacking").asLong();
+        if (outcome.has(BackupDirectory.UNCONFIRMED)) {
+            throw new CommandFailure("that is what this node has"
+                    + (lacking > 0 ? ", but for " + lacking + " messages that it cannot read" : "")
+                    + ". It cannot confirm with the others that there is no newer mail; 'agora cluster status' says why."
+                    + " Keep your former backup too");
+        }
+        if (lacking > 0) {
+            throw new CommandFailure(lacking
                     + " messages are lost or damaged on all nodes, and may not be in the backup;"
                     + " see 'agora cluster verify'");
         }
@@ -165,10 +172,14 @@ final class BackupCommand extends NodeCommand implements Runnable {
                 ObjectNode report = NodeOptions.noArguments()
                         .put("cluster", label.get("cluster"))
                         .put("entry", label.get("entry"))
-                        .put("files", files[0]);
+                        .put("files", files[0])
+                        .put(BackupDirectory.UNCONFIRMED, label.containsKey(BackupDirectory.UNCONFIRMED));
                 problems.forEach(report.putArray("problems")::add);
                 String words = path + ": cluster " + label.get("cluster") + " at entry " + label.get("entry") + ", "
-                        + files[0] + " files, " + (problems.isEmpty() ? "all whole" : problems.size() + " not whole");
+                        + files[0] + " files, " + (problems.isEmpty() ? "all whole" : problems.size() + " not whole")
+                        + (label.containsKey(BackupDirectory.UNCONFIRMED)
+                                ? "; made without a majority, so it may lack the newest mail"
+                                : "");
                 print((json ? report.toPrettyString() : words) + "\n");
             } catch (IOException unreadable) {
                 throw new CommandFailure(Causes.words(unreadable));

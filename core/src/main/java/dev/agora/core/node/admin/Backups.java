@@ -64,6 +64,8 @@ final class Backups {
 
     private static final int PORTION = 1000;
     private static final String PURPOSE = "backup";
+    private static final String UNCONFIRMED =
+            "this node cannot confirm with the others that it has everything; 'agora cluster status' says why";
     private static final String STAYS_DELETED =
             "; what this cluster has deleted stays deleted: to get that back, restore"
                     + " to a new node alone, and fetch it from there with 'agora export'";
@@ -107,9 +109,16 @@ final class Backups {
             Supplier<Optional<ClusterId>> cluster,
             Imports imports) {}
 
-    /** {@code backup}: a part that says what it is a backup of, then each file. */
+    /**
+     * {@code backup}: a part that says what it is a backup of, then each file. A node without a majority gives what it has, which may be the last
+     * copy, and says {@code unconfirmed}.
+     */
     JsonNode give(JsonNode arguments, PartChannel client) throws AdminException, IOException {
-        ClusterId cluster = own();
+        ClusterId cluster = parts.cluster.get().orElseThrow(() -> new AdminException(UNCONFIRMED));
+        boolean isConfirmed = parts.writer.catchUp();
+        if (!isConfirmed && arguments.has("former")) {
+            throw new AdminException(UNCONFIRMED + ". To save what it has, name a new directory");
+        }
         requireDispensable(arguments.path("former"), cluster, parts.store.history());
         begin();
         try {
@@ -131,6 +140,9 @@ final class Backups {
                     parts.store
                             .read(reads -> reads.ofEachAccount(StoredAccount::id))
                             .size());
+            if (!isConfirmed) {
+                label.put("unconfirmed", true);
+            }
             if (parts.secret.hasClusterKey()) {
                 label.put("key", HexFormat.of().formatHex(sealed));
             } else {
@@ -169,8 +181,7 @@ final class Backups {
     private ClusterId own() throws AdminException {
         Optional<ClusterId> cluster = parts.cluster.get();
         if (cluster.isEmpty() || !parts.writer.catchUp()) {
-            throw new AdminException("this node cannot confirm with the others that it has everything;"
-                    + " 'agora cluster status' says why");
+            throw new AdminException(UNCONFIRMED);
         }
         return cluster.get();
     }

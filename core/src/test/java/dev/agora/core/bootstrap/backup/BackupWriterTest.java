@@ -116,6 +116,17 @@ final class BackupWriterTest {
     }
 
     @Test
+    void keepsTheBackupOfAnotherClusterThatHasLostItsList() throws IOException {
+        Path blob = backUp("the last copy");
+        Files.delete(home.resolve(BackupDirectory.SUMS));
+
+        assertThatThrownBy(() -> new BackupWriter(new BackupDirectory(home), Map.of("cluster", "an empty one")))
+                .hasMessageContaining("holds a backup of cluster");
+
+        assertThat(blob).exists();
+    }
+
+    @Test
     void refusesADirectoryWhoseFilesItWouldRemove() throws IOException {
         Files.createDirectories(home.resolve("blobs/ab"));
         Files.createFile(home.resolve("lock")); // As in the data directory of a node.
