@@ -76,7 +76,7 @@ public record AdminMethod(
                     "ids"),
             change(
                     "x:Account/add",
-                    "Adds an account. A password of fewer than 8 characters needs force: true.",
+                    "Adds an account. During a restore, or with a password of fewer than 8 characters, that needs force: true.",
                     "{\"address\":\"ada@example.org\",\"password\":\"long and secret\"}",
                     "added the account {address}",
                     "force"),

@@ -236,7 +236,8 @@ public final class ReplicatedDelivery implements DeliveryService {
         // A machine that boots before its data disk is mounted may have formed a cluster of its own.
         return reads.hasAccounts()
                 ? new Resolution.NoSuchUser()
-                : new Resolution.Unavailable("this cluster has no account yet: add one with 'agora account add'");
+                : new Resolution.Unavailable(
+                        "this cluster has no account yet: 'agora restore' its backup, or if it is new, 'agora account add'");
     }
 
     private Optional<StoredAccount> account(String name) {

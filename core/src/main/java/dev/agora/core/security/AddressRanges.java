@@ -26,7 +26,7 @@ public record AddressRanges(List<AddressRange> ranges) {
     }
 
     /** Whether some address of {@code other} is in one of them. */
-    boolean overlaps(AddressRange other) {
+    public boolean overlaps(AddressRange other) {
         return ranges.stream().anyMatch(range -> range.overlaps(other));
     }
 }

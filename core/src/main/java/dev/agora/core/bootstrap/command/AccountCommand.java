@@ -205,7 +205,9 @@ final class AccountCommand extends CommandGroup {
         @Option(names = "--password-stdin", description = "Read the password from standard input instead of asking.")
         private boolean isFromStdin;
 
-        @Option(names = "--force", description = "Accept a password of fewer than 8 characters.")
+        @Option(
+                names = "--force",
+                description = "Accept a password of fewer than 8 characters, and a new account during a restore.")
         private boolean isForced;
 
         ObjectNode arguments(Environment environment) {

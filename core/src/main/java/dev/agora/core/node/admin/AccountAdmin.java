@@ -43,6 +43,12 @@ record AccountAdmin(ReplicatedAccounts accounts) {
     }
 
     private JsonNode add(JsonNode arguments) throws AdminException {
+        if (!arguments.path("force").asBoolean()
+                && Imports.beingRestored(accounts.store()).isPresent()) {
+            throw new AdminException(
+                    "a restore has not ended, and it leaves out the mail and the aliases of an address that is taken."
+                            + " Let it end. If this address is not in the backup, insist with --force on the command line");
+        }
         return account(accounts.add(AdminHandler.required(arguments, "address"), password(arguments)));
     }
 

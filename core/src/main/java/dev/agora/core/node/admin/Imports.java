@@ -23,6 +23,7 @@ import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.SettingsState;
+import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
@@ -194,7 +195,12 @@ final class Imports implements AutoCloseable {
 
     /** The id of the cluster whose backup is being restored, by any node; also when that was interrupted. */
     Optional<String> beingRestored() {
-        return unfinished().stream().filter(job -> !job.startsWith(MERGE)).findFirst();
+        return beingRestored(store);
+    }
+
+    /** The same by any store of the cluster, such as a front end's. */
+    static Optional<String> beingRestored(Store store) {
+        return unfinished(store).stream().filter(job -> !job.startsWith(MERGE)).findFirst();
     }
 
     /** Whether the cluster has no accounts, or a restore into an empty one has not ended. */
@@ -203,7 +209,7 @@ final class Imports implements AutoCloseable {
     }
 
     /** The restore and the merges that have begun on any node, and not ended. */
-    private List<String> unfinished() {
+    private static List<String> unfinished(Store store) {
         return store.read(reads -> reads.setting(MailReads.RESTORING))
                 .map(noted -> List.of(new String(noted, StandardCharsets.US_ASCII).split(",", -1)))
                 .orElse(List.of());
@@ -255,7 +261,7 @@ final class Imports implements AutoCloseable {
     private void note(Change change) throws IOException {
         do {
             String state = store.read(reads -> SettingsState.of(reads.settings(MailReads.RESTORING)));
-            String jobs = change.apply(unfinished().stream()).distinct().collect(Collectors.joining(","));
+            String jobs = change.apply(unfinished(store).stream()).distinct().collect(Collectors.joining(","));
             var note = new Command.PutSetting(MailReads.RESTORING, jobs.getBytes(StandardCharsets.US_ASCII));
             CommitOutcome<Applied> outcome =
                     writer.write(new Command.SwapSettings(MailReads.RESTORING, state, List.of(note)));

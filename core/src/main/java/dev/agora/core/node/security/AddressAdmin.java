@@ -151,6 +151,10 @@ public record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
             warnings.add(
                     "a node of the cluster is in it: the nodes go on to reach each other, mail clients on that machine do not");
         }
+        if (blocking.policy().trusted().overlaps(range)) {
+            warnings.add(
+                    "it has addresses of lmtp.trusted-ips, security.trusted-ips or proxy.*: an MTA there cannot deliver, and a balancer takes all nodes for down");
+        }
         if (blocking.isAllowed(range)) {
             warnings.add("security.allowed-ips has addresses in it: those are not kept out");
         }

@@ -21,8 +21,10 @@ import dev.agora.core.security.AccountEditor;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.AppPasswords;
 import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -64,6 +66,15 @@ class AccountAdminTest {
     @Test
     void acceptsAShortPasswordByForce() throws AdminException {
         assertThat(AccountAdmin.password(given("x").put("force", true))).isEqualTo("x");
+    }
+
+    @Test
+    void addsAnAccountDuringARestoreOnlyByForce() throws AdminException {
+        ObjectNode bob = given("a good password").put("address", "bob@example.org");
+        node.write(new Command.PutSetting(MailReads.RESTORING, "0".repeat(32).getBytes(StandardCharsets.US_ASCII)));
+
+        assertThatThrownBy(() -> call("add", bob)).hasMessageContaining("a restore has not ended");
+        assertThat(call("add", bob.put("force", true)).has("id")).isTrue();
     }
 
     @Test

@@ -122,6 +122,16 @@ class DamagedBackupIT {
     }
 
     @Test
+    void letsNoNodeLeaveWhileATableIsDamaged() throws IOException {
+        damage(".sst");
+        assertThat(run("backup", "former", SOURCE)).isEqualTo(ExitCode.FAILURE); // Which meets the damage.
+
+        try (StoreCheck check = StoreCheck.start(source.mail.store)) {
+            assertThat(check.needOf(new NodeId(2)).orElse("")).contains("has a damaged store");
+        }
+    }
+
+    @Test
     void copiesNoDamagedTable() throws IOException {
         damage(".sst");
 

@@ -28,7 +28,8 @@ class AddressAdminTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         Duration hour = Duration.ofHours(1);
-        AddressPolicy policy = new AddressPolicy(10, 10, hour, hour, AddressRanges.none(), AddressRanges.none());
+        AddressPolicy policy =
+                new AddressPolicy(10, 10, hour, hour, AddressRanges.none(), AddressRanges.parse(List.of("10.1.2.3")));
         node = new SecurityNode(1, folder, policy, new CopyOnWriteArrayList<>());
     }
 
@@ -48,6 +49,12 @@ class AddressAdminTest {
         assertThatThrownBy(() -> call("unblock", address("192.0.2.7"))).hasMessageContaining("unblock 192.0.2.0/24");
         assertThatThrownBy(() -> call("unblock", address("192.0.2.0/23"))).hasMessageContaining("is not blocked");
         assertThat(call("unblock", address("192.0.2.0/24")).path("warnings")).isEmpty();
+    }
+
+    @Test
+    void warnsWhoBlocksAnMtaOrABalancer() throws AdminException {
+        assertThat(call("block", address("10.1.0.0/16")).path("warnings").toString())
+                .contains("lmtp.trusted-ips");
     }
 
     @Test
