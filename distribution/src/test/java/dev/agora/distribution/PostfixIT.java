@@ -1,8 +1,10 @@
 package dev.agora.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -40,6 +42,10 @@ class PostfixIT {
             cluster.awaitFormed();
             cluster.addAccount(ProcessCluster.ADDRESS);
             cluster.addAccount(FRIEND);
+            await().atMost(LIMIT)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(() -> assertThat(node.run("cluster", "explain"))
+                            .contains("smtp.smarthost differs (set on node 1; none on node 2)"));
             try (Postfix postfix = Postfix.start(folder.resolve("postfix"), ports, node, sasl);
                     Imap friend = new Imap(node, FRIEND, LIMIT)) {
                 friend.idle();

@@ -9,7 +9,6 @@ import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.ClusterConfig;
 import dev.agora.core.crypto.Plane;
 import dev.agora.core.crypto.PlaneSealer;
-import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.gossip.LocalNode;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.membership.ClusterClock;
@@ -53,6 +52,7 @@ import dev.agora.core.raft.ClusterFit;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.raft.RaftSurroundings;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.DirectoryLock;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.PrivateFiles;
 import dev.agora.core.raft.log.ReplicaCheck;
@@ -133,6 +133,7 @@ public final class NodeAssembly {
         DataDirectory directory = closing.add(
                 "data directory",
                 DataDirectory.open(config.dataPath(), cluster.nodeId(), DerivedNodeId.of(rpc, random), random));
+        closing.add("lock of blobs", DirectoryLock.takeSharedBlobs(directory.path()));
         var _ = PrivateFiles.close(directory.path());
         BootId boot = random.bootId();
         Optional<ReplicaCheck> check = ReplicaCheck.of(directory, boot);
@@ -333,13 +334,7 @@ public final class NodeAssembly {
         bus.listen(happenings);
         relay.onPublished(happenings::published);
         Vitals vitals = new Vitals(
-                replication.raft().rpc(),
-                replication.membership(),
-                health,
-                bus::peers,
-                sessions,
-                DiskGauge.of(config.dataPath()),
-                ticker);
+                replication.raft().rpc(), replication.membership(), health, bus::peers, sessions, config, ticker);
         return new NodeStatus(
                 replication.membership(),
                 replication.raft(),

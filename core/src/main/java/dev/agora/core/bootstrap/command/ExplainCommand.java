@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         description = "Says what is wrong, on which node, and how to mend it: one line for each cause.",
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            ExitCode.OK + ":nothing is wrong",
+            ExitCode.OK + ":nothing is wrong, or only settings differ between nodes",
             ExitCode.FAILURE + ":no node answers",
             ExitCode.USAGE + ":the arguments are wrong",
             ExitCode.TROUBLE + ":something is wrong"
@@ -37,19 +37,25 @@ final class ExplainCommand extends NodeCommand implements Callable<Integer> {
         return troubles(status, only).isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
     }
 
-    /** One line for each cause, with all nodes that have it. */
+    /** One line for each cause, with all nodes that have it. Settings that differ come first, and count as no trouble: a roll-out must go on. */
     static String words(JsonNode status, String only, Colours colours) {
         Map<String, String> nodes = new LinkedHashMap<>();
         for (JsonNode trouble : troubles(status, only)) {
             String node = "node " + trouble.path("node").asText();
             nodes.merge(trouble.path("reason").asText(), node, (before, one) -> before + ", " + one);
         }
-        if (nodes.isEmpty()) {
-            return colours.good("Nothing is wrong") + (only.isEmpty() ? "" : " on node " + only) + ".\n";
-        }
-        return nodes.entrySet().stream()
-                .map(cause -> colours.bad(cause.getValue()) + ": " + cause.getKey() + "\n")
+        String drift = status.path("drift")
+                .valueStream()
+                .map(words -> words.asText() + "\n")
                 .collect(Collectors.joining());
+        if (nodes.isEmpty()) {
+            return drift + colours.good(drift.isEmpty() ? "Nothing is wrong" : "Nothing else is wrong")
+                    + (only.isEmpty() ? "" : " on node " + only) + ".\n";
+        }
+        return drift
+                + nodes.entrySet().stream()
+                        .map(cause -> colours.bad(cause.getValue()) + ": " + cause.getKey() + "\n")
+                        .collect(Collectors.joining());
     }
 
     private static List<JsonNode> troubles(JsonNode status, String only) {

@@ -1,5 +1,6 @@
 package dev.agora.core.node.status;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,6 +21,7 @@ import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.session.Sessions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -69,6 +71,9 @@ public record NodeStatus(
         ArrayNode members = status.putArray("members");
         membership.view().members().forEach(member -> members.add(member(member)));
         troubles(log, silent, this::toldBy).write(status);
+        List<String> drift = drift();
+        drift.forEach(status.putArray("drift")::add);
+        drift.forEach(status.withArrayProperty("warnings")::add);
         status.set("coordinator", coordinator());
         status.set("feeds", feeds());
         ObjectNode events = status.putObject("bus");
@@ -116,6 +121,16 @@ public record NodeStatus(
         }
         view.unseen(log.replicas()).forEach(node -> list.warn(node, Absence.unseen(node, hasLeader)));
         return list;
+    }
+
+    private List<String> drift() {
+        Map<NodeId, JsonNode> settings = new HashMap<>();
+        for (Member member : membership.view().members()) {
+            if (member.state() == MemberState.ALIVE) {
+                vitals.of(member.id()).ifPresent(told -> settings.put(member.id(), told.path("settings")));
+            }
+        }
+        return SettingsDrift.among(settings);
     }
 
     private Optional<Trouble> flapping(NodeId node) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.bus.PeerHealth;
+import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.membership.Membership;
@@ -24,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the facts that only each node itself knows: its sessions, disk, start time, faults, and whom it does not hear
+ * Collects the facts that only each node itself knows: its sessions, disk, start time, faults, settings that must agree, and whom it does not hear
  * well. Of the others it has {@link LastAnswers}. Safe for all threads.
  */
 public final class Vitals {
@@ -34,6 +35,7 @@ public final class Vitals {
     private final Supplier<List<PeerHealth>> peers;
     private final Sessions sessions;
     private final DiskGauge disk;
+    private final Map<String, String> settings;
     private final Instant started;
     private final LastAnswers answers;
 
@@ -44,12 +46,13 @@ public final class Vitals {
             Health health,
             Supplier<List<PeerHealth>> peers,
             Sessions sessions,
-            DiskGauge disk,
+            AgoraConfig config,
             Ticker ticker) {
         this.peers = peers;
         this.health = health;
         this.sessions = sessions;
-        this.disk = disk;
+        this.disk = DiskGauge.of(config.dataPath());
+        this.settings = SettingsDrift.of(config);
         this.started = health.clock().instant();
         this.answers = new LastAnswers("vitals", this::own, rpc, membership, ticker);
     }
@@ -77,6 +80,7 @@ public final class Vitals {
         ObjectNode vitals = Json.object().put("sessions", sessions.count()).put("started", started.toString());
         ArrayNode troubles = vitals.putArray("troubles");
         troubles().forEach(trouble -> troubles.add(trouble.json()));
+        settings.forEach(vitals.putObject("settings")::put);
         ObjectNode links = vitals.putObject("links");
         peers.get().stream()
                 .filter(peer ->

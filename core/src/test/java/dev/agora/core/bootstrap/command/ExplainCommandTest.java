@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.bootstrap.terminal.Colours;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import java.io.IOException;
@@ -34,6 +35,15 @@ final class ExplainCommandTest {
     void saysThatNothingIsWrong() throws IOException {
         assertThat(ExplainCommand.words(status(""), "", Colours.NONE)).isEqualTo("Nothing is wrong.\n");
         assertThat(ExplainCommand.words(status(""), "2", Colours.NONE)).isEqualTo("Nothing is wrong on node 2.\n");
+    }
+
+    @Test
+    void namesSettingsThatDiffer() throws IOException {
+        ObjectNode status = (ObjectNode) status("");
+        status.putArray("drift").add("lmtp.max-size differs");
+
+        assertThat(ExplainCommand.words(status, "", Colours.NONE))
+                .isEqualTo("lmtp.max-size differs\nNothing else is wrong.\n");
     }
 
     @Test
