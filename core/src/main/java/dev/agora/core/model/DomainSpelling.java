@@ -32,6 +32,15 @@ public final class DomainSpelling {
         }
     }
 
+    /** The address in ASCII, if only its domain is in Unicode; else as it is. Many MTAs take no other (RFC 6531 §3.2). */
+    public static String plain(String address) {
+        int begin = address.lastIndexOf('@') + 1;
+        return other(LinearText.lower(address.substring(begin)))
+                .map(domain -> address.substring(0, begin) + domain)
+                .filter(spelling -> spelling.chars().allMatch(character -> character < 0x80))
+                .orElse(address);
+    }
+
     private static String turn(String domain) {
         String ascii = IDN.toASCII(domain, IDN.ALLOW_UNASSIGNED);
         return ascii.equals(domain) ? IDN.toUnicode(domain, IDN.ALLOW_UNASSIGNED) : ascii;

@@ -3,11 +3,14 @@ package dev.agora.core.submission;
 import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AddressLiteral;
+import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Probes;
+import dev.agora.core.runtime.RecentTrouble;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.InetAddress;
@@ -44,13 +47,19 @@ public final class Smarthost implements Outgoing, AutoCloseable {
     /** By the status of RFC 3463, or by Exim's words. */
     private static final Pattern TOO_MANY = Pattern.compile("(?i)[45]..[ -]([45]\\.5\\.3 |too many recipients)");
 
+    /** What Postfix, Exim and Sendmail say to a client that may not relay, or that must log in (RFC 4954 §6). */
+    private static final Pattern NO_RELAY =
+            Pattern.compile("(?i)^530|relay access denied|client host rejected|relay(ing)? (denied|not permitted)");
+
+    private final RecentTrouble refusedRelay;
     private final Repeats silences = new Repeats(Duration.ofSeconds(10));
     private final Probes<HostPort> probes = new Probes<>("smarthost-probe", PROBE_PAUSE, _ -> probe());
     private final HostPort host;
     private final String ownName;
 
     /** The MTA at {@code host}, to which this node presents itself as {@code ownName}, a host name or an IP address. */
-    public Smarthost(HostPort host, String ownName) {
+    public Smarthost(HostPort host, String ownName, Ticker ticker) {
+        this.refusedRelay = new RecentTrouble(log, ticker);
         this.host = host;
         this.ownName = AddressLiteral.of(ownName);
     }
@@ -90,7 +99,8 @@ public final class Smarthost implements Outgoing, AutoCloseable {
         return probes.failure()
                 .map(
                         failure -> "the smarthost " + host + " takes no mail from this node (" + failure
-                                + "), so its JMAP users cannot send and vacation answers are dropped; start the MTA, let this node in, or correct smtp.smarthost");
+                                + "), so its JMAP users cannot send and vacation answers are dropped; start the MTA, let this node in, or correct smtp.smarthost")
+                .or(refusedRelay::words);
     }
 
     /** Greets the MTA and leaves. */
@@ -184,25 +194,21 @@ public final class Smarthost implements Outgoing, AutoCloseable {
                 return new Sent.TooLarge(most);
             }
             Map<String, String> international = letter.recipients().stream()
-                    .filter(address -> !DecodedText.isAscii(address))
+                    .filter(address -> !DecodedText.isAscii(DomainSpelling.plain(address)))
                     .distinct()
                     .collect(Collectors.toMap(address -> address, _ -> "553 5.6.7 The address is not ASCII"));
-            boolean isAscii = DecodedText.isAscii(letter.sender()) && international.isEmpty();
+            boolean isAscii = DecodedText.isAscii(DomainSpelling.plain(letter.sender())) && international.isEmpty();
             if (!isAscii && !offers("SMTPUTF8")) { // RFC 6531 §3.2
-                return new Sent.Refused(
-                        international,
-                        "the smarthost " + host
-                                + " takes only addresses in ASCII; write a domain in its form with xn--");
+                return new Sent.Refused(international, "the smarthost " + host + " takes only addresses in ASCII");
             }
             String extensions = (offers("8BITMIME") ? " BODY=8BITMIME" : "") + (isAscii ? "" : " SMTPUTF8");
-            if (!isFine(
-                    client.sendCommand("MAIL", "FROM:<" + DecodedText.octets(letter.sender()) + ">" + extensions))) {
+            if (!isFine(envelope("MAIL FROM", letter.sender(), extensions))) {
                 return refusal();
             }
             Map<String, String> replies = new LinkedHashMap<>();
             Map<String, String> refused = new LinkedHashMap<>();
             for (String recipient : letter.recipients()) {
-                int code = client.sendCommand("RCPT", "TO:<" + DecodedText.octets(recipient) + ">");
+                int code = envelope("RCPT TO", recipient, "");
                 if (!replies.isEmpty() && TOO_MANY.matcher(reply()).lookingAt()) {
                     return new Sent.TooManyRecipients(replies.size());
                 }
@@ -214,6 +220,17 @@ public final class Smarthost implements Outgoing, AutoCloseable {
             return refused.isEmpty()
                     ? message(letter, replies)
                     : new Sent.Refused(refused, said(refused.values().iterator().next()));
+        }
+
+        /** Sends a line of the envelope, and returns the code of its reply. Only the operator can mend a refusal to relay. */
+        private int envelope(String verb, String given, String parameters) throws IOException {
+            String address = DecodedText.octets(DomainSpelling.plain(given));
+            int code = client.sendCommand(verb + ":<" + address + ">" + parameters);
+            if (!isFine(code) && NO_RELAY.matcher(reply().replace(address, "")).find()) {
+                refusedRelay.note("a user's mail was not sent, because " + said(reply())
+                        + "; let this node relay there without a password, in Postfix by mynetworks");
+            }
+            return code;
         }
 
         private static boolean isFine(int code) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.submission.Outgoing.Letter;
 import dev.agora.core.submission.Outgoing.Sent;
 import dev.agora.spi.tck.server.SteeredNames;
@@ -53,7 +54,7 @@ class SmarthostTest {
 
     private Sent send(Letter letter, Map<String, String> replies) {
         serveOnce(replies);
-        try (Smarthost smarthost = new Smarthost(new HostPort(host, server.getLocalPort()), ownName)) {
+        try (Smarthost smarthost = new Smarthost(new HostPort(host, server.getLocalPort()), ownName, Ticker.system())) {
             return smarthost.send(letter);
         }
     }
@@ -205,7 +206,7 @@ class SmarthostTest {
         int port = server.getLocalPort();
         server.close();
 
-        try (Smarthost smarthost = new Smarthost(new HostPort("127.0.0.1", port), "node")) {
+        try (Smarthost smarthost = new Smarthost(new HostPort("127.0.0.1", port), "node", Ticker.system())) {
             assertThat(smarthost.send(letter("bob@example.com")))
                     .isInstanceOfSatisfying(
                             Sent.Unavailable.class,
@@ -219,7 +220,7 @@ class SmarthostTest {
     @Test
     void warnsOfARefusedGreetingUntilOneIsTakenThoughNobodySends() {
         Map<String, String> refusing = Map.of("EHLO", "554 not you", "HELO", "554 not you");
-        try (Smarthost smarthost = new Smarthost(new HostPort(host, server.getLocalPort()), ownName)) {
+        try (Smarthost smarthost = new Smarthost(new HostPort(host, server.getLocalPort()), ownName, Ticker.system())) {
             serveOnce(refusing);
             serveOnce(refusing);
 
@@ -232,6 +233,42 @@ class SmarthostTest {
             await().atMost(PATIENCE).until(() -> smarthost.trouble().isEmpty());
             assertThat(heard).noneMatch(line -> line.startsWith("MAIL"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RCPT, 554 5.7.1 <bob@example.com>: Relay access denied, true",
+        "RCPT, 454 4.7.1 <bob@example.com>: Relay access denied, true",
+        "RCPT, 550 relay not permitted, true",
+        "MAIL, 530 5.7.0 Authentication required, true",
+        "RCPT, 554 5.7.1 <bob@example.com>: Recipient address rejected: Access denied, false",
+        "RCPT, 550 5.1.1 <bob@example.com>: User unknown in relay recipient table, false"
+    })
+    void warnsWhenItMayNotRelay(String command, String reply, boolean warns) {
+        try (Smarthost smarthost = new Smarthost(new HostPort(host, server.getLocalPort()), ownName, Ticker.system())) {
+            serveOnce(Map.of(command, reply));
+
+            assertThat(smarthost.send(letter("bob@example.com"))).isNotInstanceOf(Sent.Accepted.class);
+
+            assertThat(smarthost
+                            .trouble()
+                            .filter(words -> words.contains(reply))
+                            .isPresent())
+                    .isEqualTo(warns);
+        }
+    }
+
+    @Test
+    void writesADomainInAsciiSoThatNoMtaOnTheWayNeedsSmtpUtf8() {
+        Sent sent = send(
+                letter("Info@Bücher.example", "a@xn--bcher-kva.example"), Map.of("EHLO", "250-mta\r\n250 SMTPUTF8"));
+
+        assertThat(sent).isInstanceOf(Sent.Accepted.class);
+        assertThat(heard)
+                .contains(
+                        "MAIL FROM:<ann@example.org>",
+                        "RCPT TO:<Info@xn--bcher-kva.example>",
+                        "RCPT TO:<a@xn--bcher-kva.example>");
     }
 
     @Test
@@ -253,12 +290,12 @@ class SmarthostTest {
 
     @Test
     void usesSmtpUtf8OnlyWhenItIsOffered() {
-        Letter letter = letter("bob@example.com", "info@bücher.example");
+        Letter letter = letter("bob@example.com", "josé@bücher.example");
 
         assertThat(send(letter, Map.of()))
                 .isInstanceOfSatisfying(
                         Sent.Refused.class,
-                        refused -> assertThat(refused.recipients()).containsOnlyKeys("info@bücher.example"));
+                        refused -> assertThat(refused.recipients()).containsOnlyKeys("josé@bücher.example"));
         assertThat(send(letter, Map.of("EHLO", "250-mta\r\n250 SMTPUTF8"))).isInstanceOf(Sent.Accepted.class);
         assertThat(heard).containsOnlyOnce("MAIL FROM:<ann@example.org> SMTPUTF8");
     }

@@ -36,7 +36,7 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
         LmtpServer lmtp =
                 closing.add("LMTP", new LmtpServer(config.lmtp(), host, services.mail.delivery(), tls, sources));
         lmtp.admit(services.blocking::mayDeliver);
-        lmtp.behind(AddressRanges.parse(config.proxy().lmtpIps()));
+        lmtp.behind(AddressRanges.parse(config.proxy().lmtpIps()), "proxy.lmtp-ips");
         lmtp.probe();
         ImapServer imap = closing.add(
                 "IMAP",
@@ -54,11 +54,11 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
                                 sources),
                         tls));
         imap.admit(services.blocking::mayConnect);
-        imap.behind(AddressRanges.parse(config.proxy().imapIps()));
+        imap.behind(AddressRanges.parse(config.proxy().imapIps()), "proxy.imap-ips");
         imap.probe();
         HttpServer jmap = jmapServer(config, closing, sources, services);
         jmap.admit(services.blocking::mayConnect);
-        jmap.behind(AddressRanges.parse(config.proxy().jmapIps()));
+        jmap.behind(AddressRanges.parse(config.proxy().jmapIps()), "proxy.jmap-ips");
         jmap.behindHttp(AddressRanges.parse(config.proxy().httpIps()));
         jmap.probe();
         return new Listeners(lmtp, imap, jmap, services.mail.pushers());

@@ -71,7 +71,7 @@ public record MailServices(
                 replication.raft().dataLoss()::isImportDue);
         Optional<Outgoing> smarthost = config.smarthost()
                 .map(host -> closing.add(
-                        "smarthost", new Smarthost(host, config.cluster().advertiseAddr())));
+                        "smarthost", new Smarthost(host, config.cluster().advertiseAddr(), parts.sources.ticker())));
         DeliveryService answering = closing.add(
                 "vacation answers",
                 new AnsweringDelivery(

@@ -72,6 +72,7 @@ public final class NodeSecurity implements ChangeListener {
     private final CertificateAdmin certificateAdmin;
     private final ClientCertificates jmapCertificates;
     private final ChallengeAnswers answers;
+    private volatile Optional<SaslServer> sasl = Optional.empty(); // Published to the health checks.
 
     private NodeSecurity(AgoraConfig config, Closing closing, Parts parts, ChangeRelay relay, Sources sources)
             throws IOException {
@@ -198,13 +199,20 @@ public final class NodeSecurity implements ChangeListener {
             return;
         }
         try {
-            closing.add("SASL socket", new SaslServer(place.get(), authenticator, blocking::mayConnect, random));
+            sasl = Optional.of(closing.add(
+                    "SASL socket", new SaslServer(place.get(), authenticator, blocking::mayConnect, random)));
         } catch (IOException failed) {
             throw new IOException(
                     "the socket of imap.sasl-socket cannot be made: " + Causes.words(failed)
-                            + "; its folder must exist, and this node's user must be allowed to write there",
+                            + "; its folder must exist, and this node's user must be allowed to write there."
+                            + " The systemd unit allows /run/agora; another folder needs ReadWritePaths= in it",
                     failed);
         }
+    }
+
+    /** See {@link SaslServer#trouble}. */
+    public Optional<String> saslTrouble() {
+        return sasl.flatMap(SaslServer::trouble);
     }
 
     /** Lets ACME servers ask whether names are ours, where a port is open for them. @throws dev.agora.core.wire.net.ListenException when it was set and is taken */

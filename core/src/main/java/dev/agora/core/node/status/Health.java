@@ -101,7 +101,7 @@ public record Health(Signs signs, List<Warning> warnings, WallClock clock) imple
                 new Warning(
                         "blobs",
                         List.of(blobs::trouble, () -> store.damagedMessages().trouble())),
-                new Warning("listener", List.of(() -> joined(listeners.warnings()))),
+                new Warning("listener", List.of(() -> joined(listeners.warnings()), security::saslTrouble)),
                 new Warning("search", List.of(mail.search()::trouble)),
                 new Warning("smarthost", List.of(mail.outgoing()::trouble)),
                 new Warning("clock", List.of(replication.clock()::trouble)),

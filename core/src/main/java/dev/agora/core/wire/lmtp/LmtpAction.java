@@ -9,6 +9,9 @@ sealed interface LmtpAction {
     /** Send this text, which ends in CRLF. */
     record Reply(String text) implements LmtpAction {}
 
+    /** Send this text to an MTA that speaks SMTP, and tell the operator. */
+    record DeferSmtp(String text) implements LmtpAction {}
+
     /** Look the address up and call {@link LmtpSession#resolved}. */
     record Resolve(String address) implements LmtpAction {}
 

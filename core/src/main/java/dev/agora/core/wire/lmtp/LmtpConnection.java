@@ -2,11 +2,13 @@ package dev.agora.core.wire.lmtp;
 
 import dev.agora.core.config.LmtpConfig;
 import dev.agora.core.mail.DeliveryService;
+import dev.agora.core.runtime.RecentTrouble;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.wire.lmtp.LmtpAction.Close;
+import dev.agora.core.wire.lmtp.LmtpAction.DeferSmtp;
 import dev.agora.core.wire.lmtp.LmtpAction.Deliver;
 import dev.agora.core.wire.lmtp.LmtpAction.Reply;
 import dev.agora.core.wire.lmtp.LmtpAction.Resolve;
@@ -38,6 +40,7 @@ final class LmtpConnection implements ConnectionHandler {
     private final LmtpSession session;
     private final boolean isTrusted;
     private final ReceivedLines receivedLines;
+    private final RecentTrouble smtpClients;
 
     /** Octets since the last flush from here; the connection may have sent some of them already. */
     private int unflushed;
@@ -48,7 +51,9 @@ final class LmtpConnection implements ConnectionHandler {
             String hostName,
             AddressRanges trusted,
             DeliveryService delivery,
-            ReceivedLines receivedLines) {
+            ReceivedLines receivedLines,
+            RecentTrouble smtpClients) {
+        this.smtpClients = smtpClients;
         this.connection = connection;
         this.delivery = delivery;
         this.receivedLines = receivedLines;
@@ -69,7 +74,7 @@ final class LmtpConnection implements ConnectionHandler {
             long times = strangers.next();
             if (times > 0) {
                 log.info(
-                        "{} clients may not deliver, the last one of {}: it is outside lmtp.trusted-ips",
+                        "{} clients may not deliver, the last one of {}: an MTA belongs in lmtp.trusted-ips, a balancer in proxy.lmtp-ips",
                         times,
                         connection.peer());
             }
@@ -104,6 +109,12 @@ final class LmtpConnection implements ConnectionHandler {
             }
             switch (action.get()) {
                 case Reply reply -> send(reply.text());
+                case DeferSmtp defer -> {
+                    smtpClients.note(
+                            "the MTA at " + connection.peer().getHostAddress()
+                                    + " speaks SMTP to the port of LMTP, so its mail is deferred: in Postfix begin the transport with 'lmtp:', in Exim set 'protocol = lmtp'");
+                    send(defer.text());
+                }
                 case Resolve resolve ->
                     send(session.resolved(delivery.resolve(resolve.address())).text());
                 case Deliver deliver -> send(deliver(deliver).text());

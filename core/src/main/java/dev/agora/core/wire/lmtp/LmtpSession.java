@@ -9,6 +9,7 @@ import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.wire.lmtp.LmtpAction.Close;
+import dev.agora.core.wire.lmtp.LmtpAction.DeferSmtp;
 import dev.agora.core.wire.lmtp.LmtpAction.Deliver;
 import dev.agora.core.wire.lmtp.LmtpAction.Reply;
 import dev.agora.core.wire.lmtp.LmtpAction.Resolve;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +59,7 @@ final class LmtpSession {
     private String clientName = "";
     private @Nullable String sender;
     private @Nullable MessageBody body;
+    private boolean wasEhloRefused;
     private boolean isRecipientNamed;
     private boolean isData;
     private long chunkLeft;
@@ -161,7 +164,7 @@ final class LmtpSession {
         String rest = space < 0 ? "" : text.substring(space + 1);
         return switch (verb) {
             case "LHLO" -> hello(rest, offersTls);
-            case "HELO", "EHLO" -> new Reply("500 5.5.1 This is LMTP, say LHLO\r\n");
+            case "HELO", "EHLO" -> smtpHello(verb.equals("EHLO"));
             case "MAIL" -> mail(rest);
             case "RCPT" -> recipient(rest);
             case "DATA" -> data(rest);
@@ -196,6 +199,15 @@ final class LmtpSession {
                 + "\r\n250 ENHANCEDSTATUSCODES\r\n");
     }
 
+    /** RFC 2033 §4.1 recommends 500. But an MTA whose {@code EHLO} is refused tries {@code HELO}, and after a second 500 it bounces its mail. */
+    private LmtpAction smtpHello(boolean isExtended) {
+        boolean isLastTry = wasEhloRefused && !isExtended;
+        wasEhloRefused = isExtended;
+        return isLastTry
+                ? new DeferSmtp("451 4.5.1 This is LMTP, say LHLO\r\n")
+                : new Reply("500 5.5.1 This is LMTP, say LHLO\r\n");
+    }
+
     private LmtpAction mail(String rest) {
         if (clientName.isEmpty()) {
             return new Reply("503 5.5.1 Say LHLO first\r\n");
@@ -212,6 +224,7 @@ final class LmtpSession {
             boolean isValid = switch (parameter.getKey()) {
                 case "SIZE" -> value.matches("[0-9]{1,18}");
                 case "BODY" -> value.matches("(?i)7BIT|8BITMIME");
+                case "AUTH" -> true; // Exim can be told to send it unasked. It means nothing here.
                 case "SMTPUTF8" -> value.isEmpty();
                 default -> false;
             };
@@ -247,7 +260,7 @@ final class LmtpSession {
         if (path == null || path.address().isEmpty()) {
             return new Reply("501 5.5.4 Syntax: RCPT TO:<address>\r\n");
         }
-        if (!path.parameters().isEmpty()) {
+        if (!Set.of("ORCPT").containsAll(path.parameters().keySet())) { // Dovecot's proxy sends that one unasked.
             return new Reply("555 5.5.4 Parameters of RCPT are not supported\r\n");
         }
         if (path.address().getBytes(StandardCharsets.UTF_8).length > LONGEST_RECIPIENT) {

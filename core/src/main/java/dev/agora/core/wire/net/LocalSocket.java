@@ -18,6 +18,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -47,6 +48,9 @@ public final class LocalSocket implements AutoCloseable {
 
     /** Replaced by the lane; published to the thread that closes. */
     private volatile Bound bound;
+
+    /** Why its file is gone for now; published to the health checks. */
+    private volatile Optional<String> loss = Optional.empty();
 
     /** The channel that listens, its file, and the user of this process. */
     private record Bound(ServerSocketChannel listener, HeldFile file, UserPrincipal owner) {}
@@ -102,6 +106,7 @@ public final class LocalSocket implements AutoCloseable {
     private void keepPlace() {
         Bound former = bound;
         if (!former.file.isDisplaced()) {
+            loss = Optional.empty();
             return;
         }
         try {
@@ -109,13 +114,21 @@ public final class LocalSocket implements AutoCloseable {
                 throw new IOException("its folder belongs to another user; restart the node");
             }
             bound = bind();
+            loss = Optional.empty();
             former.listener.close();
             log.warn("the socket {} was removed or replaced, and is made again", place);
         } catch (IOException failed) {
+            String words = "the socket " + place + " is gone, and cannot be made again: " + Causes.words(failed);
+            loss = Optional.of(words);
             if (losses.next() > 0) {
-                log.warn("the socket {} is gone, and cannot be made again: {}", place, Causes.words(failed));
+                log.warn("{}", words);
             }
         }
+    }
+
+    /** Why nobody can connect; empty when its file is in place. */
+    public Optional<String> trouble() {
+        return loss;
     }
 
     /** Changes nothing. @throws IOException when the path is too long, or something else than a socket is there */

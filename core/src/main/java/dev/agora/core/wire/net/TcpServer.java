@@ -57,6 +57,7 @@ public class TcpServer implements AutoCloseable {
     private final Guests guests;
     private final Repeats refusals = new Repeats(Duration.ofSeconds(10));
     private final Repeats bugs = new Repeats(Duration.ofSeconds(10));
+    private final UnlistedBalancers unlisted;
     private final AtomicLong ids = new AtomicLong();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     /** Published to the event loops, and to who starts the server. */
@@ -88,6 +89,7 @@ public class TcpServer implements AutoCloseable {
         this.protocol = protocol;
         this.refusal = refusal;
         this.ticker = ticker;
+        this.unlisted = new UnlistedBalancers(ticker);
         this.loops = new MultiThreadIoEventLoopGroup(
                 limits.threads(), new DefaultThreadFactory(name + "-io", true), NioIoHandler.newFactory());
     }
@@ -139,7 +141,7 @@ public class TcpServer implements AutoCloseable {
 
     /** Why clients cannot connect, or soon cannot, with the remedy; empty when they can. */
     public Optional<String> trouble() {
-        return forbidden().or(() -> guests.crowding(name));
+        return forbidden().or(() -> guests.crowding(name)).or(unlisted::trouble);
     }
 
     /** Why the system lets this process have none of the ports. One that is taken does not count: several nodes may share a machine. */
@@ -154,9 +156,10 @@ public class TcpServer implements AutoCloseable {
         this.gate = gate;
     }
 
-    /** Expects a header of the PROXY protocol from these addresses, from now on. Blocks and limits then apply to the client that it names. */
-    public void behind(AddressRanges balancers) {
+    /** Expects a header of the PROXY protocol from the addresses of that setting, from now on. Blocks and limits then apply to the client that it names. */
+    public void behind(AddressRanges balancers, String setting) {
         this.balancers = balancers;
+        unlisted.belongIn(setting);
     }
 
     /** Cuts the open connections of those whom the gate does not admit any more. */
@@ -236,6 +239,7 @@ public class TcpServer implements AutoCloseable {
     private void accept(ListenerConfig listener, SocketChannel channel) {
         Peer peer = new Peer(channel.remoteAddress().getAddress(), address -> gate.admits(address));
         if (!balancers.contains(peer.address())) {
+            channel.pipeline().addLast(new FirstBytes(listener, peer.address(), unlisted));
             serve(listener, channel, peer, false);
             return;
         }

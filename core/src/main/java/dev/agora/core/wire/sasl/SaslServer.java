@@ -45,6 +45,11 @@ public final class SaslServer implements AutoCloseable {
         this.socket = LocalSocket.listen(place, "rw-rw-rw-", MOST_CONNECTIONS, this::serve);
     }
 
+    /** Why the MTA cannot ask; empty when it can. */
+    public Optional<String> trouble() {
+        return socket.trouble().map(words -> "mail programs cannot log in at the MTA, because " + words);
+    }
+
     private void serve(SocketChannel connection) throws IOException {
         SaslDialogue dialogue = new SaslDialogue(accounts, gate, random);
         String cookie = HexFormat.of().formatHex(random.bytes(COOKIE_BYTES));

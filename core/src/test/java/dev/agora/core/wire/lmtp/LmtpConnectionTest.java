@@ -7,6 +7,8 @@ import dev.agora.core.config.PortSetting;
 import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.runtime.RecentTrouble;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.wire.net.RecordedConnection;
@@ -17,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Who gets a greeting, and for how long. */
 final class LmtpConnectionTest {
@@ -69,7 +72,8 @@ final class LmtpConnectionTest {
                 "test",
                 AddressRanges.parse(CONFIG.trustedIps()),
                 new Nobody(),
-                new ReceivedLines("test", WallClock.system()));
+                new ReceivedLines("test", WallClock.system()),
+                new RecentTrouble(LoggerFactory.getLogger(LmtpServer.class), Ticker.system()));
         lmtp.opened();
         return lmtp;
     }

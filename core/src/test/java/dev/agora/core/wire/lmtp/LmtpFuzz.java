@@ -49,6 +49,7 @@ public final class LmtpFuzz {
 
     private static String answer(LmtpSession session, LmtpAction action) {
         return switch (action) {
+            case LmtpAction.DeferSmtp(String text) -> requireLine(text);
             case LmtpAction.Reply(String text) -> requireLine(text);
             case LmtpAction.Close(String text) -> requireLine(text);
             case LmtpAction.Resolve(String address) ->

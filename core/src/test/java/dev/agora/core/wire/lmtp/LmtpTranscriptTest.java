@@ -74,6 +74,27 @@ final class LmtpTranscriptTest {
         assertThat(messages).isEmpty();
     }
 
+    /** RFC 2033 §4.1; ADR 138. */
+    @Test
+    void defersAnMtaThatSpeaksSmtpAndTellsTheOperator() throws IOException {
+        assertThat(talk("HELO me\r\nEHLO me\r\nQUIT\r\n").lines().map(line -> line.substring(0, 3)))
+                .containsExactly("220", "500", "500", "221");
+        assertThat(server.trouble()).isEmpty();
+
+        assertThat(talk("EHLO me\r\nHELO me\r\nQUIT\r\n").lines().map(line -> line.substring(0, 3)))
+                .containsExactly("220", "500", "451", "221");
+        assertThat(server.trouble().orElse("")).contains("127.0.0.1 speaks SMTP", "lmtp:");
+    }
+
+    @Test
+    @SuppressWarnings("StringConcatToTextBlock") // the line ends are the point
+    void passesOverTheParametersThatMtasSendUnasked() throws IOException {
+        String transcript = talk("LHLO me\r\nMAIL FROM:<a@b> AUTH=ann\r\nRCPT TO:<anna@x> ORCPT=rfc822;info@x\r\n"
+                + "RCPT TO:<ben@x> NOTIFY=SUCCESS\r\nQUIT\r\n");
+
+        assertThat(transcript).containsSubsequence("250 2.1.0", "250 2.1.5", "555 5.5.4");
+    }
+
     /** RFC 6531 §3.4, RFC 5321 §4.5.3.1.3. */
     @Test
     void takesAnAddressInUtf8AndRefusesAnEndlessOne() throws IOException {

@@ -50,6 +50,19 @@ class LocalSocketTest {
     }
 
     @Test
+    void namesItsLossUntilItsFolderIsBack(@TempDir Path home) throws IOException {
+        Path folder = Files.createDirectory(home.resolve("run"));
+        try (LocalSocket socket = LocalSocket.listen(folder.resolve("s"), "rw-------", 1, _ -> {})) {
+            Files.move(folder, home.resolve("away"));
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> socket.trouble().orElse("").contains(folder.toString()));
+
+            Files.createDirectory(folder);
+            await().atMost(Duration.ofSeconds(60)).until(() -> socket.trouble().isEmpty());
+        }
+    }
+
+    @Test
     void leavesTheSocketOfItsSuccessorAlone(@TempDir Path folder) throws IOException {
         Path place = folder.resolve("s");
         LocalSocket first = LocalSocket.listen(place, "rw-------", 1, _ -> {});

@@ -43,7 +43,7 @@ final class ProxyHeaderTest {
                 Echo::new,
                 "full\n",
                 Ticker.system());
-        server.behind(AddressRanges.parse(List.of(BALANCER)));
+        server.behind(AddressRanges.parse(List.of(BALANCER)), "proxy.test-ips");
         server.start();
     }
 
@@ -101,7 +101,51 @@ final class ProxyHeaderTest {
 
     @Test
     void believesNobodyButTheBalancer() throws IOException {
-        assertThat(line(connect("127.0.0.8", "plain", header("192.0.2.7")))).isEqualTo("127.0.0.8 in clear");
+        Socket client = connect("127.0.0.8", "plain", "one\n" + header("192.0.2.7"));
+
+        assertThat(List.of(line(client), line(client))).containsExactly("127.0.0.8 in clear", "one");
+        assertThat(server.trouble()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"plain, 1", "plain, 2", "tls, 1", "tls, 2"})
+    void closesTheConnectionOfAnUnlistedBalancerAndNamesIt(String listener, int version) throws IOException {
+        byte[] second = HexFormat.of().parseHex(SIGNATURE + "20000000");
+        String header = version == 1 ? header("192.0.2.7") : new String(second, StandardCharsets.ISO_8859_1);
+
+        byte[] answer = connect("127.0.0.8", listener, header).getInputStream().readAllBytes();
+
+        assertThat(new String(answer, StandardCharsets.ISO_8859_1)).isIn("", "127.0.0.8 in clear\n");
+        assertThat(server.trouble().orElse("")).contains("127.0.0.8", " to " + listener, "proxy.test-ips");
+    }
+
+    @Test
+    void takesNoAddressForABalancerThatBringsOrdinaryClientsToo() throws IOException {
+        byte[] _ = connect("127.0.0.8", "plain", header("192.0.2.7"))
+                .getInputStream()
+                .readAllBytes();
+        Socket client = connect("127.0.0.8", "plain", "one\n");
+
+        assertThat(List.of(line(client), line(client))).endsWith("one");
+        assertThat(server.trouble()).isEmpty();
+    }
+
+    @Test
+    void takesTheWordProxyForNoHeader() throws IOException {
+        Socket client = connect("127.0.0.8", "plain", "PROXY NOOP\n");
+
+        assertThat(List.of(line(client), line(client))).containsExactly("127.0.0.8 in clear", "PROXY NOOP");
+    }
+
+    @Test
+    void tellsAClientOfPlainHttpThatThePortSpeaksTls() throws IOException {
+        Socket client = connect("127.0.0.8", "tls", "GET / HTTP/1.1\r\nHost: mail\r\n\r\n");
+
+        assertThat(client.getInputStream())
+                .asString(StandardCharsets.US_ASCII)
+                .startsWith("HTTP/1.1 400")
+                .contains("https://");
+        assertThat(server.trouble()).isEmpty();
     }
 
     @ParameterizedTest
