@@ -24,6 +24,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -98,6 +99,11 @@ public final class Bodies {
             case Kept.As kept -> kept.message();
             case Kept.Failed(String text) -> throw new IOException(text);
         };
+    }
+
+    /** See {@link Blobs#mayBeSwept}. */
+    public boolean mayBeSwept(Duration age) {
+        return blobs.mayBeSwept(age);
     }
 
     static NewMessage message(Body body, MessageBytes bytes) {

@@ -5,12 +5,15 @@ import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Reason;
 import dev.agora.core.runtime.Causes;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Command.Append.Arrival;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +46,7 @@ final class Appends implements AutoCloseable {
 
     private final MessageImport.Target target;
     private final Progress progress;
+    private final Ticker ticker;
     private final SequencedMap<Place, Batch> waiting = new LinkedHashMap<>();
     /** The end of the last operation that is under way for each place. */
     private final Map<Place, CompletableFuture<Void>> lastEnds = new ConcurrentHashMap<>();
@@ -51,7 +55,8 @@ final class Appends implements AutoCloseable {
     private final AtomicReference<Optional<IOException>> failure = new AtomicReference<>(Optional.empty());
     private long added;
 
-    Appends(MessageImport.Target target, Progress progress) {
+    Appends(MessageImport.Target target, Progress progress, Ticker ticker) {
+        this.ticker = ticker;
         this.target = target;
         this.progress = progress;
     }
@@ -144,6 +149,7 @@ final class Appends implements AutoCloseable {
 
     /** Makes the messages ready beside other batches, and writes them when it is their turn. */
     private void store(Batch batch, CompletableFuture<Void> turn) throws IOException {
+        long begunNanos = ticker.nanos();
         List<Arrival> arrivals = new ArrayList<>();
         List<String> sources = new ArrayList<>();
         for (Message message : batch.messages) {
@@ -154,18 +160,18 @@ final class Appends implements AutoCloseable {
                 sources.add(message.source());
             }
         }
-        turn.join(); // The batch before has a deadline for each of its writes.
+        turn.join(); // The batch before may wait for a command that does not read its progress.
         requireSound();
         if (arrivals.isEmpty()) {
             return;
         }
-        if (append(batch.place, arrivals) instanceof OperationResult.Appended) {
+        if (append(batch.place, arrivals, begunNanos) instanceof OperationResult.Appended) {
             progress.done(arrivals.size(), 0);
             return;
         }
         Place place = withoutDeleted(batch.place);
         for (int index = 0; index < arrivals.size(); index++) { // One of them is refused, so all were.
-            switch (append(place, List.of(arrivals.get(index)))) {
+            switch (append(place, List.of(arrivals.get(index)), begunNanos)) {
                 case OperationResult.Appended _ -> progress.done(1, 0);
                 case OperationResult.Refused(Reason reason, String text)
                 when reason != Reason.EXISTS -> progress.leftOut(sources.get(index), text);
@@ -183,7 +189,14 @@ final class Appends implements AutoCloseable {
         return left.isEmpty() ? place : new Place(place.account, left);
     }
 
-    private OperationResult append(Place place, List<Arrival> arrivals) throws IOException {
+    /** The files of large messages were uploaded after {@code begunNanos}, and no row keeps them yet. */
+    private OperationResult append(Place place, List<Arrival> arrivals, long begunNanos) throws IOException {
+        Duration age = Duration.ofNanos(ticker.nanos() - begunNanos);
+        if (target.bodies().mayBeSwept(age)
+                && arrivals.stream().anyMatch(arrival -> arrival.message().body() instanceof Body.Stored)) {
+            throw new IOException("the import stood still for " + age.toMinutes()
+                    + " minutes, in which the nodes may have dropped what it had uploaded: run it again");
+        }
         OperationResult result = write(target.writer(), new Command.Append(place.account, place.mailboxes, arrivals));
         if (result instanceof OperationResult.Refused refused && refused.reason() == Reason.OVER_QUOTA) {
             // Only older formats of the log refuse that.

@@ -10,6 +10,7 @@ import dev.agora.core.model.Position;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.blob.BlobFiles;
@@ -191,7 +192,7 @@ public final class DirectoryImport {
             }
         }
         boolean mayReplace = own.isEmpty() && cluster.store().read(MailReads::hasDeletedAccounts);
-        try (Appends appends = new Appends(cluster, counts)) {
+        try (Appends appends = new Appends(cluster, counts, Ticker.system())) {
             for (Taken ids : taken) {
                 StoredAccount account = new SourceAccounts(store).get(ids.there);
                 Instant until =

@@ -8,6 +8,7 @@ import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.MailboxId;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command.Append.Arrival;
 import dev.agora.core.store.command.NewMessage;
@@ -43,7 +44,7 @@ public final class MessageImport implements AutoCloseable {
         this.account = account;
         this.progress = progress;
         this.mailboxes = new MailboxMaker(target.store, target.writer);
-        this.appends = new Appends(target, progress);
+        this.appends = new Appends(target, progress, Ticker.system());
     }
 
     /**

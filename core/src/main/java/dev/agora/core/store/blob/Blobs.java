@@ -121,6 +121,11 @@ public final class Blobs implements BlobListener, AutoCloseable {
         }
     }
 
+    /** Whether a file that was kept so long ago may be gone before a command names it. Half of its time is left for that command. */
+    public boolean mayBeSwept(Duration age) {
+        return age.compareTo(settings.retention().dividedBy(2)) > 0;
+    }
+
     /** Notes that the file of a message could not be written. If that lasts, {@link #trouble} says so. Does not block. */
     public void writeFailed(BlobId blob) {
         folders.suspect(files.temporary());
