@@ -252,7 +252,7 @@ final class Relations {
         } else {
             values.refuse(
                     name,
-                    "cannot be read; create the file, correct the path, or leave it out for a self-signed certificate");
+                    "cannot be read; create the file, let this user read it and enter its folders, correct the path, or leave it out for a self-signed certificate");
         }
         return Optional.empty();
     }

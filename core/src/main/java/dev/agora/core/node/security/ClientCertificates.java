@@ -324,7 +324,8 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
             lookAtFiles();
             fileProblem = Optional.empty();
         } catch (IOException | IllegalArgumentException unusable) {
-            String problem = refusal(paths, unusable) + "; the certificate before stays until these files can be used";
+            String problem = refusal(paths, unusable)
+                    + "; the certificate before stays until these files can be used, but the node would not start again with them";
             fileProblem = Optional.of(problem);
             say(problem);
         }
