@@ -62,7 +62,7 @@ final class GroupKeeper {
     private final CompletableFuture<Removals> removals = new CompletableFuture<>();
 
     /** Set by the thread that starts the node, read by the lane. */
-    private volatile Function<NodeId, Optional<String>> needOfBlobs = _ -> Optional.empty();
+    private volatile Function<NodeId, Optional<String>> needOfData = _ -> Optional.empty();
 
     /** The group that is being made; null while no change is under way. */
     private @Nullable GroupPlan aim;
@@ -93,7 +93,7 @@ final class GroupKeeper {
 
     /** Safe for all threads. */
     void prepareRemoval(Function<NodeId, Optional<String>> need) {
-        needOfBlobs = need;
+        needOfData = need;
     }
 
     /** One heartbeat: as leader, removes voters that have been away for too long when fewer are needed without them, and nodes that were given another part. */
@@ -129,8 +129,7 @@ final class GroupKeeper {
         present.without(node, live(present)).ifPresent(plan -> {
             if (node.equals(directory.identity().node())) {
                 var _ = handOver(replica, division, plan);
-            } else if (lacksBlobs(node).isEmpty()
-                    && lacksEntries(division, plan).isEmpty()) {
+            } else if (lacksData(node).isEmpty() && lacksEntries(division, plan).isEmpty()) {
                 log.info("node {} has another cluster.replica than before, and leaves the group", node);
                 change(replica, present, plan);
             }
@@ -285,7 +284,7 @@ final class GroupKeeper {
         if (aim != null && !aim.of(node).isEmpty()) {
             return reply(JoinAnswer.Kind.WAIT, "another node is being taken in or out; try again when that is done");
         }
-        Optional<String> delay = lacksBlobs(node).or(() -> lacksEntries(division, next.get()));
+        Optional<String> delay = lacksData(node).or(() -> lacksEntries(division, next.get()));
         if (delay.isPresent()) {
             return reply(JoinAnswer.Kind.WAIT, delay.get());
         }
@@ -314,12 +313,12 @@ final class GroupKeeper {
                 .build();
     }
 
-    /** Why a node must stay although the log can do without it: the files of large messages are not in the log. */
-    private Optional<String> lacksBlobs(NodeId node) {
+    /** Why a node must stay although the log can do without it: large messages are not in the log, and this store may be damaged. */
+    private Optional<String> lacksData(NodeId node) {
         boolean isHolder = membership.view().livePeers().stream()
                 .anyMatch(member -> member.id().equals(node));
         return isHolder
-                ? needOfBlobs
+                ? needOfData
                         .apply(node)
                         .map(need -> "node " + directory.identity().node() + " " + need)
                 : Optional.empty();

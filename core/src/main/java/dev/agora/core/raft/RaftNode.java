@@ -233,7 +233,7 @@ public final class RaftNode implements AutoCloseable {
         driver.joining().prepareBy(prepare);
     }
 
-    /** As leader, this node removes no live node while {@code need} says why it cannot do without that one's files. {@code need} must not block. */
+    /** As leader, this node removes no live node while {@code need} says why it cannot do without that one's data. {@code need} must not block. */
     public void prepareRemoval(Function<NodeId, Optional<String>> need) {
         keeper.prepareRemoval(need);
     }

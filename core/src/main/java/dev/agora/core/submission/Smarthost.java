@@ -222,11 +222,12 @@ public final class Smarthost implements Outgoing, AutoCloseable {
                     : new Sent.Refused(refused, said(refused.values().iterator().next()));
         }
 
-        /** Sends a line of the envelope, and returns the code of its reply. Only the operator can mend a refusal to relay. */
+        /** Sends a line of the envelope, and returns the code of its reply. Only the operator can mend a refusal to relay; an echoed address is none. */
         private int envelope(String verb, String given, String parameters) throws IOException {
             String address = DecodedText.octets(DomainSpelling.plain(given));
             int code = client.sendCommand(verb + ":<" + address + ">" + parameters);
-            if (!isFine(code) && NO_RELAY.matcher(reply().replace(address, "")).find()) {
+            if (!isFine(code)
+                    && NO_RELAY.matcher(reply().replaceAll("<.*>", "")).find()) {
                 refusedRelay.note("a user's mail was not sent, because " + said(reply())
                         + "; let this node relay there without a password, in Postfix by mynetworks");
             }

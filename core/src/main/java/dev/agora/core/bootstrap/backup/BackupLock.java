@@ -31,6 +31,7 @@ public final class BackupLock {
         try {
             if (!isNoted) {
                 file.write(ByteBuffer.wrap(cluster.getBytes(StandardCharsets.UTF_8)), 0);
+                file.force(true);
             }
             return file;
         } catch (IOException failed) {

@@ -207,7 +207,7 @@ final class AccountCommand extends CommandGroup {
 
         @Option(
                 names = "--force",
-                description = "Accept a password of fewer than 8 characters, and a new account during a restore.")
+                description = "Accept a password of fewer than 8 characters. With add, also add during a restore.")
         private boolean isForced;
 
         ObjectNode arguments(Environment environment) {

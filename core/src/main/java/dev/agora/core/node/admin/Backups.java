@@ -64,7 +64,7 @@ final class Backups {
 
     private static final int PORTION = 1000;
     private static final String PURPOSE = "backup";
-    private static final String UNCONFIRMED =
+    private static final String NO_MAJORITY =
             "this node cannot confirm with the others that it has everything; 'agora cluster status' says why";
     private static final String STAYS_DELETED =
             "; what this cluster has deleted stays deleted: to get that back, restore"
@@ -114,10 +114,10 @@ final class Backups {
      * copy, and says {@code unconfirmed}.
      */
     JsonNode give(JsonNode arguments, PartChannel client) throws AdminException, IOException {
-        ClusterId cluster = parts.cluster.get().orElseThrow(() -> new AdminException(UNCONFIRMED));
+        ClusterId cluster = parts.cluster.get().orElseThrow(() -> new AdminException(NO_MAJORITY));
         boolean isConfirmed = parts.writer.catchUp();
         if (!isConfirmed && arguments.has("former")) {
-            throw new AdminException(UNCONFIRMED + ". To save what it has, name a new directory");
+            throw new AdminException(NO_MAJORITY + ". To save what it has, name a new directory");
         }
         requireDispensable(arguments.path("former"), cluster, parts.store.history());
         begin();
@@ -181,7 +181,7 @@ final class Backups {
     private ClusterId own() throws AdminException {
         Optional<ClusterId> cluster = parts.cluster.get();
         if (cluster.isEmpty() || !parts.writer.catchUp()) {
-            throw new AdminException(UNCONFIRMED);
+            throw new AdminException(NO_MAJORITY);
         }
         return cluster.get();
     }

@@ -122,7 +122,7 @@ final class Imports implements AutoCloseable {
     /** A folder that cannot be read holds up no other one. */
     private List<UnusedReplica> waiting(Consumer<IOException> onUnreadable) throws IOException {
         List<UnusedReplica> waiting = new ArrayList<>();
-        for (Path folder : UnusedReplica.setAside(data)) {
+        for (Path folder : SetAside.folders(data)) {
             try {
                 if (!damaged.contains(folder) && UnusedReplica.awaitsImport(folder)) {
                     waiting.add(UnusedReplica.of(folder));

@@ -73,7 +73,10 @@ public final class DirectoryLock implements Closeable {
         try {
             return DirectoryCheck.partsElsewhere(data).contains(SetAside.BLOBS) ? take(blobs) : () -> {};
         } catch (InUseException used) {
-            throw used;
+            throw new IOException(
+                    blobs + " leads to the large messages of a running node, and each would remove those of the other:"
+                            + " give this node a copy of them",
+                    used);
         } catch (IOException unwritable) { // That must stop only large messages.
             log.warn("{} is not locked, so start no copy of this node: {}", blobs, Causes.words(unwritable));
             return () -> {};

@@ -21,8 +21,6 @@ public final class OrphanedBlobs {
     /** In the data directory, from such a break until the files are saved. */
     private static final String DUE = "orphans-due";
 
-    private static final String FOLDERS = "[0-9a-f][0-9a-f]";
-
     private OrphanedBlobs() {}
 
     /** Notes that the history in a data directory breaks off. On disk when this returns. */
@@ -43,14 +41,13 @@ public final class OrphanedBlobs {
                 DirectoryCheck.partsElsewhere(data).contains(SetAside.BLOBS); // Copies would fill the log's disk.
         Path kept = SetAside.damagedFolder(
                 isElsewhere ? blobs : data, Files.getLastModifiedTime(due).toInstant());
-        Path aside = data.resolve(SetAside.ASIDE);
-        List<Path> setAside = DurableFiles.exists(aside) ? DurableFiles.entries(aside) : List.of();
+        List<Path> setAside = SetAside.folders(data);
         long count = 0;
-        for (Path folder : DurableFiles.entries(blobs, FOLDERS)) {
+        for (Path folder : SetAside.blobFolders(blobs)) {
             for (Path file : DurableFiles.entries(folder)) {
                 Path name = data.relativize(file);
                 if (isUnnamed.test(file) && setAside.stream().noneMatch(other -> Files.exists(other.resolve(name)))) {
-                    link(file, kept.resolve(name));
+                    SetAside.linkFile(file, kept.resolve(name));
                     count++;
                 }
             }
@@ -64,12 +61,5 @@ public final class OrphanedBlobs {
                     kept);
         }
         Files.delete(due);
-    }
-
-    private static void link(Path file, Path name) throws IOException {
-        if (!DurableFiles.exists(name)) { // Else a round before was interrupted.
-            Files.createDirectories(Objects.requireNonNull(name.getParent()));
-            DurableFiles.linkOrCopy(file, name);
-        }
     }
 }

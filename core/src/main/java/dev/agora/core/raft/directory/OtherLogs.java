@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,25 +53,34 @@ public final class OtherLogs {
                 continue; // Of an epoch that did not begin.
             }
             ClusterEpoch other = epochOf(group, own.cluster());
-            Instant stamp = freeStamp(data, group);
+            Instant lastUse =
+                    Files.getLastModifiedTime(group.resolve("current")).toInstant();
             boolean isEarlier = other.cluster().equals(own.cluster()) && other.epoch() < own.epoch();
             if (isEarlier && DurableFiles.exists(ownGroup) && !hasEntries(ownGroup)) {
                 log.warn(
                         "the beginning of an epoch was interrupted; the former log is kept in {}",
-                        SetAside.damaged(data, group, stamp));
+                        toDamaged(data, group, lastUse));
                 continue;
             }
             if (DurableFiles.exists(store) && hasEntries(ownGroup)) {
-                var _ = SetAside.damaged(data, store, stamp);
+                var _ = toDamaged(data, store, lastUse);
             }
-            move(data, group, identity.alone(other), aside(data, stamp));
+            Path name = data.relativize(group);
+            Instant free = firstFree(lastUse, stamp -> aside(data, stamp).resolve(name));
+            move(data, group, identity.alone(other), aside(data, free));
         }
     }
 
-    /** When a log was last used, or a little later: the same copy may come a second time. */
-    private static Instant freeStamp(Path data, Path group) throws IOException {
-        Instant stamp = Files.getLastModifiedTime(group.resolve("current")).toInstant();
-        while (DurableFiles.exists(aside(data, stamp)) || DurableFiles.exists(SetAside.damagedFolder(data, stamp))) {
+    private static Path toDamaged(Path data, Path part, Instant lastUse) throws IOException {
+        Instant free =
+                firstFree(lastUse, stamp -> SetAside.damagedFolder(data, stamp).resolve(part.getFileName()));
+        return SetAside.damaged(data, part, free);
+    }
+
+    /** Folders are named by a time that a copy preserves, and the same copy may come a second time. */
+    private static Instant firstFree(Instant from, Function<Instant, Path> target) throws IOException {
+        Instant stamp = from;
+        while (DurableFiles.exists(target.apply(stamp))) {
             stamp = stamp.plusMillis(1);
         }
         return stamp;
@@ -97,7 +107,7 @@ public final class OtherLogs {
     private static void move(Path data, Path group, Identity its, Path folder) throws IOException {
         Path logs = Files.createDirectories(folder.resolve(DataDirectory.RAFT));
         DataDirectory.write(folder, its);
-        Files.createFile(folder.resolve(LOG_ONLY));
+        Files.write(folder.resolve(LOG_ONLY), new byte[0]);
         SetAside.link(data.resolve(SetAside.BLOBS), folder.resolve(SetAside.BLOBS));
         PosixProcess.syncFileSystem(data); // Once the log has moved, no start does this again.
         Files.move(group, logs.resolve(group.getFileName()));

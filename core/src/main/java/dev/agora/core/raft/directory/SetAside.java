@@ -9,13 +9,13 @@ import dev.agora.core.wireformat.raft.SetAsideRecord;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -190,24 +190,35 @@ public final class SetAside {
         DurableFiles.sync(from);
     }
 
+    /** The folders that were set aside in {@code data}, the oldest first. */
+    public static List<Path> folders(Path data) throws IOException {
+        Path aside = data.resolve(ASIDE);
+        return DurableFiles.exists(aside) ? DurableFiles.entries(aside) : List.of();
+    }
+
+    /** The folders of {@code blobs} that hold large messages. A mount has {@code lost+found} too, which the node cannot read. */
+    static List<Path> blobFolders(Path blobs) throws IOException {
+        return DurableFiles.exists(blobs)
+                ? DurableFiles.entries(blobs, "[0-9a-f][0-9a-f]").stream()
+                        .filter(folder -> !Files.isRegularFile(folder))
+                        .toList()
+                : List.of();
+    }
+
+    /** Gives each large message in {@code from} a name in {@code to} too. */
     static void link(Path from, Path to) throws IOException {
-        if (!DurableFiles.exists(from)) {
-            return;
+        for (Path folder : blobFolders(from)) {
+            for (Path file : DurableFiles.entries(folder)) {
+                linkFile(file, to.resolve(from.relativize(file)));
+            }
         }
-        try (Stream<Path> files = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
-            files.filter(entry -> !Files.isDirectory(entry)).forEach(file -> {
-                Path target = to.resolve(from.relativize(file).toString());
-                try {
-                    if (!Files.exists(target)) {
-                        Files.createDirectories(target.getParent() == null ? to : target.getParent());
-                        DurableFiles.linkOrCopy(file, target);
-                    }
-                } catch (IOException failure) {
-                    throw new UncheckedIOException(failure);
-                }
-            });
-        } catch (UncheckedIOException failure) {
-            throw failure.getCause();
+    }
+
+    /** Does nothing when an interrupted run has made that name. */
+    static void linkFile(Path file, Path name) throws IOException {
+        if (!Files.isDirectory(file) && !Files.exists(name)) {
+            Files.createDirectories(Objects.requireNonNull(name.getParent()));
+            DurableFiles.linkOrCopy(file, name);
         }
     }
 }

@@ -62,7 +62,10 @@ public final class EpochOpening {
         directory.change(identity -> identity.alone(begun));
         if (!isWhole) {
             Path kept = SetAside.damaged(directory.path(), old, now);
-            log.warn("the log cannot be read behind entry {}; its files are kept in {}", last.index(), kept);
+            log.warn(
+                    "the log cannot be read behind entry {}, or does not fit the store; its files are kept in {}",
+                    last.index(),
+                    kept);
         } else if (DurableFiles.exists(old)) {
             DurableFiles.deleteTree(Files.move(old, group.resolve(LogRepair.DISCARDED)));
             DurableFiles.syncParent(old); // Else it might come back, and be taken for a log that a copy has covered.
@@ -74,7 +77,7 @@ public final class EpochOpening {
                 epoch);
     }
 
-    /** Applies the log; false when it may hold more. A second try must apply nothing: the entry that the first one added would lead it over a gap. */
+    /** Applies the log; false when it may hold more, or the store is of an earlier epoch. A second try must apply nothing: the entry that the first one added would lead it over a gap. */
     private boolean replay(Path group, ClusterEpoch before) throws IOException {
         if (applier.epoch() <= before.epoch()) {
             // A store of an earlier epoch may have other entries at the same indexes.

@@ -6,13 +6,11 @@ import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.DirectoryLock;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.OtherLogs;
-import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -48,12 +46,6 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
                 .orElseThrow(() -> new IOException(folder + " is the directory of a node that holds no data"));
         Path log = folder.resolve(DataDirectory.RAFT).resolve(replica.uuid().toString());
         return new UnusedReplica(folder, replica.cluster(), Optional.of(log));
-    }
-
-    /** The folders that were set aside in {@code data}, the oldest first. */
-    public static List<Path> setAside(Path data) throws IOException {
-        Path aside = data.resolve(SetAside.ASIDE);
-        return DurableFiles.exists(aside) ? DurableFiles.entries(aside) : List.of();
     }
 
     /** Whether a folder holds a replica whose import has not ended. @throws IOException when that cannot be read: the folder may hold mail that nobody else has */

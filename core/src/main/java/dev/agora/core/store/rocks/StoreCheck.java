@@ -59,7 +59,8 @@ public final class StoreCheck implements AutoCloseable {
     /** Why {@code holder} must not leave yet: it may have the last sound copy of the store, or of a message. Begins a look for it, and does not block. */
     public Optional<String> needOf(NodeId holder) {
         if (store.damage().isPresent()) {
-            return Optional.of("has a damaged store, and node " + holder + " may have the last sound one");
+            return Optional.of("has a damaged store, and node " + holder
+                    + " may have the last sound one: wait until it is built again");
         }
         boolean mayNeed = store.isCheckDue() || store.damagedMessages().unreadable() > 0;
         return mayNeed && !lastLooks.computeIfAbsent(holder, this::lookFor).isDone()

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class UnlistedBalancers {
     private static final Logger log = LoggerFactory.getLogger(UnlistedBalancers.class);
-    private static final AddressRanges PRIVATE = AddressRanges.parse(List.of(
+    private static final AddressRanges OWN_NETWORKS = AddressRanges.parse(List.of(
             "127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "::1", "fc00::/7"));
 
     private final RecentTrouble trouble;
@@ -40,7 +40,7 @@ final class UnlistedBalancers {
         String words = "connections of " + peer.getHostAddress() + " to " + listener
                 + " are closed for an unexpected header of the PROXY protocol; if you have set up a balancer there to send it, "
                 + remedy;
-        if (PRIVATE.contains(peer)) {
+        if (OWN_NETWORKS.contains(peer)) {
             suspect = peer;
             trouble.note(words);
         } else if (strangers.next() > 0) {

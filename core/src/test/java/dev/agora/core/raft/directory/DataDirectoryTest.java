@@ -64,7 +64,7 @@ class DataDirectoryTest {
 
         try (var _ = DirectoryLock.takeSharedBlobs(home.resolve("live"))) {
             assertThatThrownBy(() -> DirectoryLock.takeSharedBlobs(home.resolve("clone")))
-                    .hasMessageContaining("in use by pid");
+                    .hasMessageContaining("of a running node");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.agora.core.raft.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,24 @@ class OtherLogsTest {
         }
 
         assertThat(DurableFiles.entries(data.resolve(SetAside.ASIDE))).hasSize(2);
+    }
+
+    @Test
+    void finishesInTheSameFolderWhatAFailedStartHasBegun() throws IOException {
+        Path other = DataDirectory.group(data, new ClusterEpoch(CLUSTER, 6));
+        write(other.resolve(SEGMENT));
+        Files.setLastModifiedTime(other.resolve("current"), FileTime.fromMillis(0));
+        Path obstacle = data.resolve(SetAside.ASIDE)
+                .resolve(SetAside.folder(Instant.EPOCH))
+                .resolve(SetAside.BLOBS);
+        write(obstacle);
+        assertThatIOException().isThrownBy(this::open);
+        Files.delete(obstacle);
+
+        open().close();
+
+        assertThat(other).doesNotExist();
+        assertThat(SetAside.folders(data)).hasSize(1);
     }
 
     @Test
