@@ -36,7 +36,7 @@ class PostfixIT {
                 sites.get(1),
                 folder,
                 "",
-                List.of("--seed-nodes=" + node.site().seed()));
+                List.of("--seed-nodes=" + node.site().seed(), "--lmtp.max-size=40MiB"));
         try (ProcessCluster cluster = new ProcessCluster(List.of(node, second))) {
             cluster.start();
             cluster.awaitFormed();
@@ -45,7 +45,7 @@ class PostfixIT {
             await().atMost(LIMIT)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() -> assertThat(node.run("cluster", "explain"))
-                            .contains("smtp.smarthost differs (set on node 1; none on node 2)"));
+                            .contains("lmtp.max-size differs", "40MiB on node", "50MiB on node"));
             try (Postfix postfix = Postfix.start(folder.resolve("postfix"), ports, node, sasl);
                     Imap friend = new Imap(node, FRIEND, LIMIT)) {
                 friend.idle();

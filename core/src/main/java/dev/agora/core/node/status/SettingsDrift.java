@@ -16,8 +16,6 @@ import java.util.stream.Collectors;
  * roll-out, so only the status and {@code explain} tell it. Pure.
  */
 final class SettingsDrift {
-    private static final String NONE = "none";
-
     private SettingsDrift() {}
 
     /** The settings of a node that must agree, by name, each in one spelling. */
@@ -28,12 +26,11 @@ final class SettingsDrift {
                 "raft.max-voters", Integer.toString(config.raft().maxVoters()),
                 "security.scram", config.security().scram() ? "on" : "off",
                 "acme.names", list(config.acme().names()),
-                "push.allow", list(config.jmap().push().allow()),
-                "smtp.smarthost", config.smarthost().isPresent() ? "set" : NONE); // Each may have an MTA of its own.
+                "push.allow", list(config.jmap().push().allow()));
     }
 
     private static String list(List<String> values) {
-        return values.isEmpty() ? NONE : values.stream().sorted().collect(Collectors.joining(" "));
+        return values.isEmpty() ? "none" : values.stream().sorted().collect(Collectors.joining(" "));
     }
 
     /** A sentence for each setting in which the nodes differ. A node that tells none of a name, as one of an older version, does not count. */
