@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -75,6 +76,7 @@ class ReplacedLogIT {
     void goesOnFromItsStoreAfterARestart() throws IOException {
         TestCluster.Running node = cluster.start(1, "n1", List.of());
         cluster.commit("one");
+        awaitMark(node);
         Files.delete(openSegment(node));
         var _ = submit(node, "lost");
 
@@ -150,6 +152,16 @@ class ReplacedLogIT {
         Files.delete(snapshots);
         Files.createDirectory(snapshots);
         await().atMost(LONG).until(() -> node.node().growingLog().isEmpty());
+    }
+
+    /** The mark is a heartbeat behind the log, and a start misses only the entries that it names. */
+    private static void awaitMark(TestCluster.Running node) {
+        DataDirectory directory = node.directory();
+        long applied = node.applier().lastApplied().index();
+        await().atMost(LONG)
+                .until(() -> LogMark.read(directory.path(), directory.identity().data())
+                        .filter(found -> found.marked().index() >= applied)
+                        .isPresent());
     }
 
     private List<TestCluster.Running> startPair() throws IOException {
