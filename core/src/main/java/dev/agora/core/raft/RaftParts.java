@@ -8,6 +8,7 @@ import dev.agora.core.raft.log.Machines;
 import dev.agora.core.raft.log.RaftMeta;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.raft.log.ReplicaCheck;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.peer.PeerTls;
 import dev.agora.core.raft.peer.RpcPort;
@@ -23,6 +24,7 @@ import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.UncaughtFailures;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ExitUtils;
@@ -58,6 +60,11 @@ record RaftParts(
                 around.applier()::damageOf,
                 sources.ticker(),
                 settings.electionTimeout().dividedBy(2));
+        Optional<ReplicaCheck> check = around.check().isPresent()
+                ? Optional.of(around.check()
+                        .get()
+                        .beside(directory, around.applier().lastApplied().index()))
+                : Optional.empty();
         LogMark mark = LogMark.open(directory.path(), identity.data());
         Machines machines = new Machines(around.applier(), mark);
         Path storage = directory.path().resolve(DataDirectory.RAFT);
@@ -77,7 +84,7 @@ record RaftParts(
         RatisProperties.afterBuild(server.getProperties(), settings, storage);
         RatisLog ratis = new RatisLog(server, settings, machines);
         incoming.serve(rpc, ratis);
-        Replica.Parts replica = new Replica.Parts(ratis, new RatisGroup(ratis), mark, around.check());
+        Replica.Parts replica = new Replica.Parts(ratis, new RatisGroup(ratis), mark, check);
         return new RaftParts(rpc, peerTls, next, incoming, outgoing, replica);
     }
 

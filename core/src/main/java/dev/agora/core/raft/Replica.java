@@ -232,7 +232,7 @@ final class Replica {
         if (!identity.replicating()) {
             mark.begins(boot); // Before the first entry, so that a directory without a mark is never taken for sound.
             group.close(replica);
-            var _ = ReplicaCheck.again(directory.group(replica), -1); // An earlier try may have left a torn entry.
+            var _ = ReplicaCheck.again(directory.group(replica), -1, 0); // An earlier try may have left a torn entry.
         }
         // A new epoch has no voters yet. The others would take it for a copy that has only begun, and go on without it.
         opening = !lastVoters.isEmpty() && knowsItsEnd() ? Optional.of(standing()) : Optional.empty();
@@ -321,7 +321,10 @@ final class Replica {
                 replica.cluster(),
                 closed ? "it had closed itself" : "it cannot go on in its role");
         group.close(replica);
-        loss = ReplicaCheck.again(directory.group(replica), mark.now().index());
+        loss = ReplicaCheck.again(
+                directory.group(replica),
+                mark.now().index(),
+                applier.lastApplied().index());
         if (loss.isPresent()) {
             return true;
         }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +33,7 @@ class ReplacedLogIT {
     private static final Duration A_WHILE = Duration.ofSeconds(1);
 
     private TestCluster cluster;
+    private Path bin;
 
     /** What cleaners and restores do to a file. */
     enum Harm {
@@ -47,6 +49,7 @@ class ReplacedLogIT {
     @BeforeEach
     void prepare(@TempDir Path folder) {
         cluster = new TestCluster(folder, 1000);
+        bin = folder.resolve("bin");
     }
 
     @AfterEach
@@ -76,7 +79,6 @@ class ReplacedLogIT {
     void goesOnFromItsStoreAfterARestart() throws IOException {
         TestCluster.Running node = cluster.start(1, "n1", List.of());
         cluster.commit("one");
-        awaitMark(node);
         Files.delete(openSegment(node));
         var _ = submit(node, "lost");
 
@@ -87,13 +89,46 @@ class ReplacedLogIT {
         cluster.awaitEntries("one", "two");
     }
 
+    /** The mark is a heartbeat behind the log, so only the store may know that there was more. */
+    @Test
+    void doesSoAlsoWhenTheMarkNamesNoneOfTheLostEntries() throws IOException {
+        TestCluster.Running node = cluster.start(1, "n1", List.of());
+        cluster.commit("one");
+        cluster.stop(1);
+        LogMark.open(node.directory().path(), node.directory().identity().data())
+                .lower(-1);
+        Files.delete(openSegment(node));
+
+        cluster.start(1, "n1", List.of());
+
+        cluster.commit("two");
+        cluster.awaitEntries("one", "two");
+    }
+
+    @Test
+    void keepsALogWhoseAppliedEntryIsDamagedBehindTheMark() throws IOException {
+        TestCluster.Running node = cluster.start(1, "n1", List.of());
+        cluster.commit("the first", "two");
+        cluster.stop(1);
+        LogMark.open(node.directory().path(), node.directory().identity().data())
+                .lower(-1);
+        String segment = Files.readString(openSegment(node), StandardCharsets.ISO_8859_1);
+        Files.writeString(openSegment(node), segment.replace("the first", "the burst"), StandardCharsets.ISO_8859_1);
+
+        cluster.start(1, "n1", List.of());
+
+        cluster.commit("three");
+        cluster.awaitEntries("the first", "two", "three");
+        assertThat(DurableFiles.entries(node.directory().path(), "damaged-*")).hasSize(1);
+    }
+
     /** As after {@code rm -rf data.path/*}, when a copy has just made the first folders. */
     @Test
     void startsNothingInADirectoryThatIsBeingRefilled() throws IOException {
         TestCluster.Running node = cluster.start(1, "n1", List.of());
         cluster.commit("one");
         Path raft = node.directory().path().resolve(DataDirectory.RAFT);
-        DurableFiles.deleteTree(raft);
+        remove(raft);
         node.applier().isDisplaced = true;
         assertThat(submit(node, "lost")).isNotInstanceOf(CommitOutcome.Committed.class);
 
@@ -123,12 +158,14 @@ class ReplacedLogIT {
     void noticesItAlsoWhenANewTermComesFirst(Harm harm) throws IOException {
         List<TestCluster.Running> nodes = startPair();
         cluster.commit("one");
-        TestCluster.Running leader = cluster.awaitLeader();
-        TestCluster.Running follower = nodes.get(1 - nodes.indexOf(leader));
-        byte[] older = Files.readAllBytes(openSegment(follower));
-        cluster.commit("two", "three");
+        Pair pair = await().atMost(LONG)
+                .ignoreExceptions()
+                .until(() -> commitInOneTerm(nodes), Optional::isPresent)
+                .orElseThrow();
+        TestCluster.Running leader = pair.leader;
+        TestCluster.Running follower = pair.follower;
 
-        strike(harm, openSegment(follower), older);
+        strike(harm, openSegment(follower), pair.older);
         cluster.stop(leader.id().value());
         cluster.start(leader.id().value(), "n" + leader.id(), SEEDS);
 
@@ -154,14 +191,20 @@ class ReplacedLogIT {
         await().atMost(LONG).until(() -> node.node().growingLog().isEmpty());
     }
 
-    /** The mark is a heartbeat behind the log, and a start misses only the entries that it names. */
-    private static void awaitMark(TestCluster.Running node) {
-        DataDirectory directory = node.directory();
-        long applied = node.applier().lastApplied().index();
-        await().atMost(LONG)
-                .until(() -> LogMark.read(directory.path(), directory.identity().data())
-                        .filter(found -> found.marked().index() >= applied)
-                        .isPresent());
+    /** Who is who, and the follower's open segment before the last entries. */
+    private record Pair(TestCluster.Running leader, TestCluster.Running follower, byte[] older) {}
+
+    /** Empty when an election came between, as on a busy machine: that ends the segment, and may swap the roles. */
+    private Optional<Pair> commitInOneTerm(List<TestCluster.Running> nodes) throws IOException {
+        TestCluster.Running leader = cluster.awaitLeader();
+        TestCluster.Running follower = nodes.get(1 - nodes.indexOf(leader));
+        long term = leader.node().status().term();
+        cluster.commit("two");
+        byte[] older = Files.readAllBytes(openSegment(follower));
+        cluster.commit("three", "four");
+        boolean isSame =
+                cluster.awaitLeader().equals(leader) && leader.node().status().term() == term;
+        return isSame ? Optional.of(new Pair(leader, follower, older)) : Optional.empty();
     }
 
     private List<TestCluster.Running> startPair() throws IOException {
@@ -171,19 +214,23 @@ class ReplacedLogIT {
         return nodes;
     }
 
-    private static void strike(Harm harm, Path segment, byte[] older) throws IOException {
+    private void strike(Harm harm, Path segment, byte[] older) throws IOException {
         switch (harm) {
             case REMOVED -> Files.delete(segment);
             case EMPTIED -> Files.write(segment, new byte[0]);
             case OVERWRITTEN_BY_AN_OLDER_COPY -> Files.write(segment, older);
             case REPLACED_BY_AN_OLDER_COPY -> replace(segment, older);
             case REPLACED_BY_AN_EQUAL_COPY -> replace(segment, Files.readAllBytes(segment));
-            case REMOVED_WITH_ITS_GROUP ->
-                DurableFiles.deleteTree(segment.resolve("../..").normalize());
+            case REMOVED_WITH_ITS_GROUP -> remove(segment.resolve("../..").normalize());
             case JOINED_BY_ANOTHER_LOG ->
                 Files.createDirectory(
                         segment.resolve("../../../" + new UUID(1, 2)).normalize());
         }
+    }
+
+    /** In one step, for the node writes some files again while a tree is deleted. */
+    private void remove(Path tree) throws IOException {
+        DurableFiles.deleteTree(Files.move(tree, bin));
     }
 
     private static void replace(Path file, byte[] content) throws IOException {

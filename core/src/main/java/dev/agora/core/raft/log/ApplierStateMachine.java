@@ -135,6 +135,11 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
     @Override
     public void reinitialize() throws IOException {
         storage.reload();
+        Optional<TermIndex> installed = storage.latestAt();
+        if (installed
+                .isPresent()) { // Else a power failure might leave the store ahead of it, and the replica in doubt.
+            CheckpointStorage.syncInstalled(storage.path(installed.get()));
+        }
         loadLatest();
         if (getLifeCycleState() == LifeCycle.State.PAUSED) {
             getLifeCycle().transition(LifeCycle.State.STARTING);

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,6 +42,13 @@ public final class CheckpointStorage implements StateMachineStorage {
     void reload() throws IOException {
         Optional<Path> newest = newest(home());
         latest = newest.isPresent() ? new FileListSnapshotInfo(files(newest.get()), at(newest.get())) : null;
+    }
+
+    /** Ratis has moved the snapshot into a new folder {@code sm}, and syncs nothing. Its files are on disk already. */
+    public static void syncInstalled(Path snapshot) throws IOException {
+        DurableFiles.sync(snapshot);
+        DurableFiles.syncParent(snapshot);
+        DurableFiles.syncParent(Objects.requireNonNull(snapshot.getParent()));
     }
 
     /** The newest snapshot's place in the log. */

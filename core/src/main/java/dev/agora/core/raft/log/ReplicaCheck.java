@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaCheck.class);
 
-    /** Reads the whole log once; empty when the directory holds none. {@code boot} is the process that begins to use it. */
+    /** Reads the whole log once; empty when the directory holds none. {@code boot} is the process that begins to use it. {@link #beside} must follow. */
     public static Optional<ReplicaCheck> of(DataDirectory directory, BootId boot) throws IOException {
         Identity identity = directory.identity();
         Optional<ClusterEpoch> replica = identity.replica();
@@ -45,12 +45,9 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
                         ? Optional.of("its log has lost the names of the voters, or has others than it had")
                         : Optional.empty());
         if (doubt.isPresent()) {
-            LOG.warn("the replica in {} may lack entries that it acknowledged: {}", directory.path(), doubt.get());
-            // A fresh copy may be in memory only, and the cluster may go on from it.
-            PosixProcess.syncFileSystem(directory.path());
+            tell(directory, doubt.get());
         } else {
             LogMark.open(directory.path(), identity.data()).begins(boot);
-            LogRepair.run(directory.group(replica.get()), finding);
         }
         boolean isMarkLater = !marked.isEmpty()
                 && (lacksVoters
@@ -59,11 +56,31 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
         return Optional.of(new ReplicaCheck(finding.withVoters(voters), doubt));
     }
 
+    /** Ends the check once the store is open, which has applied the entries up to {@code applied}. Mends the log if nothing speaks against it. */
+    public ReplicaCheck beside(DataDirectory directory, long applied) throws IOException {
+        if (doubt.isPresent()) {
+            return this;
+        }
+        Optional<String> lack = lack(log, applied);
+        if (lack.isPresent()) {
+            tell(directory, lack.get());
+        } else {
+            LogRepair.run(directory.group(directory.identity().replica().orElseThrow()), log);
+        }
+        return new ReplicaCheck(log, lack);
+    }
+
+    private static void tell(DataDirectory directory, String doubt) throws IOException {
+        LOG.warn("the replica in {} may lack entries that it acknowledged: {}", directory.path(), doubt);
+        // A fresh copy may be in memory only, and the cluster may go on from it.
+        PosixProcess.syncFileSystem(directory.path());
+    }
+
     /** Reads and mends the log of a replica that this process has closed. Returns why it must not be opened again; empty when it may. */
-    public static Optional<String> again(Path group, long marked) throws IOException {
+    public static Optional<String> again(Path group, long marked, long applied) throws IOException {
         LogInspection.Finding finding = LogInspection.of(group);
 
-        Optional<String> loss = loss(finding, marked);
+        Optional<String> loss = loss(finding, marked).or(() -> lack(finding, applied));
         if (loss.isEmpty()) {
             LogRepair.run(group, finding);
         }
@@ -76,6 +93,15 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
             return Optional.of("the file " + LogMark.FILE + " is missing or damaged");
         }
         return loss(finding, mark.get().marked().index()).or(mark.get()::doubt);
+    }
+
+    /** Only flushed entries are applied, so the store knows of some that the mark does not name yet. An empty store is at entry 0. */
+    private static Optional<String> lack(LogInspection.Finding finding, long applied) {
+        return applied > Math.max(0, finding.lastIndex())
+                ? Optional.of(finding.damage()
+                        .orElse("the log ends with entry " + finding.lastIndex() + ", but entry " + applied
+                                + " was applied"))
+                : Optional.empty();
     }
 
     private static Optional<String> loss(LogInspection.Finding finding, long marked) {

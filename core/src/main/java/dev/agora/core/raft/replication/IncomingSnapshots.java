@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -164,7 +163,7 @@ public final class IncomingSnapshots {
         }
         if (chunk.getDone()) {
             if (isTaken) {
-                syncInstalled(folder.resolveSibling("sm").resolve(snapshot));
+                CheckpointStorage.syncInstalled(folder.resolveSibling("sm").resolve(snapshot));
             }
             discard(folder);
         }
@@ -271,13 +270,6 @@ public final class IncomingSnapshots {
             }
         }
         return Set.copyOf(List.of(present, fullest));
-    }
-
-    /** Ratis has moved the snapshot into a new folder {@code sm}, and syncs nothing. Its files are on disk already. */
-    private static void syncInstalled(Path snapshot) throws IOException {
-        DurableFiles.sync(snapshot);
-        DurableFiles.syncParent(snapshot);
-        DurableFiles.syncParent(Objects.requireNonNull(snapshot.getParent()));
     }
 
     private void discard(Path folder) throws IOException {
