@@ -107,9 +107,10 @@ public record AdminMethod(
                     StateCheck.ARGUMENT),
             change(
                     "x:Account/setAlias",
-                    "Gives an account another address, or takes it away.",
+                    "Gives an account another address, or takes it away. With from, the address is an alias of that account, and moves in one step.",
                     "{\"address\":\"ada@example.org\",\"alias\":\"info@example.org\",\"present\":true}",
                     "{present?added:removed} the alias {alias} of {address}",
+                    "from",
                     StateCheck.ARGUMENT),
             change(
                     "x:Account/share",
@@ -282,7 +283,11 @@ public record AdminMethod(
         });
         String except =
                 arguments.path("except").valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
-        return deed.isEmpty() ? Optional.empty() : Optional.of(filled + (except.isEmpty() ? "" : ", except " + except));
+        String from = arguments.path("from").asText("");
+        String whole = filled
+                + (except.isEmpty() ? "" : ", except " + except)
+                + (from.isEmpty() ? "" : ", taken from " + from);
+        return deed.isEmpty() ? Optional.empty() : Optional.of(whole);
     }
 
     /** The method with that name; empty when there is none. */

@@ -62,6 +62,14 @@ public final class AccountEditor {
         return refusal.orElseGet(() -> change(_ -> new Command.SetAlias(address, LinearText.lower(alias), isPresent)));
     }
 
+    /** Gives the account an alias of the account {@code from}, in one step: between two, its mail would bounce. */
+    public WriteResult<AccountId> takeAlias(String alias, String from) {
+        return accounts.refusal(alias, address)
+                .orElseGet(() -> accounts.find(from)
+                        .then(former -> change(_ -> new Command.MoveAlias(
+                                LinearText.lower(alias), former.value().address(), address))));
+    }
+
     /** Gives the account a role in the administration, or takes it away. */
     public WriteResult<AccountId> setRole(AdminRole role) {
         ObjectChange object = new ObjectChange(ObjectChange.ONLY, Optional.of(role.encode()));

@@ -8,6 +8,7 @@ import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.PasswordInput;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import dev.agora.core.config.keys.Quantities;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -108,10 +109,17 @@ final class AccountCommand extends CommandGroup {
     void alias(
             @Mixin OnAccount account,
             @Parameters(index = "1", paramLabel = "ALIAS", description = "the other address") String alias,
-            @Option(names = "--remove", description = "Take the alias away.") boolean remove) {
+            @Option(names = "--remove", description = "Take the alias away.") boolean remove,
+            @Option(
+                            names = "--from",
+                            paramLabel = "ACCOUNT",
+                            description = "Move the alias from this account, so that no mail bounces in between.")
+                    Optional<String> from) {
+        ObjectNode arguments = NodeOptions.noArguments().put("alias", alias).put("present", !remove);
+        from.ifPresent(former -> arguments.put("from", former));
         account.call(
                 "x:Account/setAlias",
-                NodeOptions.noArguments().put("alias", alias).put("present", !remove),
+                arguments,
                 _ -> alias + (remove ? " is no alias of " : " is an alias of ") + account.address + " now\n");
     }
 

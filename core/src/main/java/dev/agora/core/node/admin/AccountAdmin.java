@@ -43,13 +43,18 @@ record AccountAdmin(ReplicatedAccounts accounts) {
     }
 
     private JsonNode add(JsonNode arguments) throws AdminException {
-        if (!arguments.path("force").asBoolean()
-                && Imports.beingRestored(accounts.store()).isPresent()) {
-            throw new AdminException(
-                    "a restore has not ended, and it leaves out the mail and the aliases of an address that is taken."
-                            + " Let it end. If this address is not in the backup, insist with --force on the command line");
+        if (!arguments.path("force").asBoolean()) {
+            refuseDuringRestore(". If this address is not in the backup, insist with --force on the command line");
         }
         return account(accounts.add(AdminHandler.required(arguments, "address"), password(arguments)));
+    }
+
+    private void refuseDuringRestore(String wayAround) throws AdminException {
+        if (Imports.beingRestored(accounts.store()).isPresent()) {
+            throw new AdminException(
+                    "a restore has not ended, and it leaves out the mail and the aliases of an address that is taken. Let it end"
+                            + wayAround);
+        }
     }
 
     private JsonNode quota(JsonNode arguments) throws AdminException {
@@ -64,7 +69,18 @@ record AccountAdmin(ReplicatedAccounts accounts) {
         if (!present.isBoolean()) {
             throw new AdminException("present must be true to add the alias, or false to take it away");
         }
-        return account(edit(arguments).setAlias(AdminHandler.required(arguments, "alias"), present.asBoolean()));
+        String alias = AdminHandler.required(arguments, "alias");
+        if (arguments.hasNonNull("from")) {
+            if (!present.asBoolean()) {
+                throw new AdminException(
+                        "an alias is either removed or taken from another account: ask for one of the two");
+            }
+            return account(edit(arguments).takeAlias(alias, AdminHandler.required(arguments, "from")));
+        }
+        if (present.asBoolean()) {
+            refuseDuringRestore("");
+        }
+        return account(edit(arguments).setAlias(alias, present.asBoolean()));
     }
 
     private JsonNode share(JsonNode arguments) throws AdminException {

@@ -89,6 +89,12 @@ final class AccountCommands {
         return put(writes, account.withAliases(aliases));
     }
 
+    /** A refusal of the second step undoes the first. */
+    static OperationResult moveAlias(WriteSet writes, Command.MoveAlias command) {
+        var _ = setAlias(writes, new Command.SetAlias(command.from(), command.alias(), false));
+        return setAlias(writes, new Command.SetAlias(command.to(), command.alias(), true));
+    }
+
     static OperationResult delete(WriteSet writes, Command.DeleteAccount command, OperationId id) {
         StoredAccount account = account(writes, command.address());
         writes.delete(Table.ADDRESSES, Keys.text(account.address()));

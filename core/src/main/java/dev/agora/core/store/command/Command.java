@@ -44,6 +44,9 @@ public sealed interface Command {
     /** Gives an account another address by which it gets mail and logs in, or takes it away; lower case. */
     record SetAlias(String address, String alias, boolean isPresent) implements Command {}
 
+    /** Gives an alias of one account to another, so that no mail finds it without an owner; lower case. */
+    record MoveAlias(String alias, String from, String to) implements Command {}
+
     /** Deletes an account with all that it has. Its rows go in steps, as a job. */
     record DeleteAccount(String address) implements Command {}
 

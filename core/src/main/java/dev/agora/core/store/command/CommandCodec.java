@@ -17,6 +17,7 @@ import dev.agora.core.wireformat.store.EntryRecord;
 import dev.agora.core.wireformat.store.FormatVersionRecord;
 import dev.agora.core.wireformat.store.IfAccountInStateRecord;
 import dev.agora.core.wireformat.store.IfInStateRecord;
+import dev.agora.core.wireformat.store.MoveAliasRecord;
 import dev.agora.core.wireformat.store.OperationRecord;
 import dev.agora.core.wireformat.store.PurgeRecord;
 import dev.agora.core.wireformat.store.SetAliasRecord;
@@ -80,6 +81,7 @@ public final class CommandCodec {
                 record.setSetEnabled(
                         SetEnabledRecord.newBuilder().setAddress(c.address()).setEnabled(c.enabled()));
             case Command.SetAlias c -> record.setSetAlias(record(c));
+            case Command.MoveAlias c -> record.setMoveAlias(record(c));
             case Command.DeleteAccount c ->
                 record.setDeleteAccount(DeleteAccountRecord.newBuilder().setAddress(c.address()));
             case Command.CreateMailbox c -> record.setCreateMailbox(MailboxCodec.record(c));
@@ -144,6 +146,7 @@ public final class CommandCodec {
                 new Command.SetEnabled(
                         r.getSetEnabled().getAddress(), r.getSetEnabled().getEnabled());
             case SET_ALIAS -> setAlias(r.getSetAlias());
+            case MOVE_ALIAS -> moveAlias(r.getMoveAlias());
             case DELETE_ACCOUNT ->
                 new Command.DeleteAccount(r.getDeleteAccount().getAddress());
             case CREATE_MAILBOX -> MailboxCodec.create(r.getCreateMailbox());
@@ -196,6 +199,18 @@ public final class CommandCodec {
                 .setAlias(command.alias())
                 .setPresent(command.isPresent())
                 .build();
+    }
+
+    private static MoveAliasRecord record(Command.MoveAlias command) {
+        return MoveAliasRecord.newBuilder()
+                .setAlias(command.alias())
+                .setFrom(command.from())
+                .setTo(command.to())
+                .build();
+    }
+
+    private static Command moveAlias(MoveAliasRecord record) {
+        return new Command.MoveAlias(record.getAlias(), record.getFrom(), record.getTo());
     }
 
     private static Command setAlias(SetAliasRecord record) {

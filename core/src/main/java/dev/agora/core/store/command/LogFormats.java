@@ -78,9 +78,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, the quota also bounds what rows take beside the messages' octets, and the keywords in a mailbox's row are short together (ADR 118). */
     public static final int COUNTED_OVERHEAD = 20;
 
+    /** From this format on, an alias goes to another account in one operation. */
+    public static final int MOVED_ALIASES = 21;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            COUNTED_OVERHEAD,
+            MOVED_ALIASES,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),
@@ -95,7 +98,8 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
                     Map.entry(Command.IfAccountInState.class, ACCOUNT_STATES),
                     Map.entry(Command.SkipIds.class, SKIPPED_IDS),
                     Map.entry(Command.SwapSettings.class, SETTINGS_STATES),
-                    Map.entry(Command.RaiseUidValidity.class, RAISED_VALIDITY)));
+                    Map.entry(Command.RaiseUidValidity.class, RAISED_VALIDITY),
+                    Map.entry(Command.MoveAlias.class, MOVED_ALIASES)));
 
     /** Copies the map. */
     public LogFormats {

@@ -72,6 +72,7 @@ public record CommittedChange(
             case Command.CreateAccount _,
                     Command.SetQuota _,
                     Command.SetAlias _,
+                    Command.MoveAlias _,
                     Command.Announced _,
                     Command.Upload _,
                     Command.PutSetting _,

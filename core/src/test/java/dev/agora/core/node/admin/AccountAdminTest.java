@@ -74,6 +74,7 @@ class AccountAdminTest {
         node.write(new Command.PutSetting(MailReads.RESTORING, "0".repeat(32).getBytes(StandardCharsets.US_ASCII)));
 
         assertThatThrownBy(() -> call("add", bob)).hasMessageContaining("a restore has not ended");
+        assertThatThrownBy(() -> call("setAlias", read())).hasMessageContaining("a restore has not ended");
         assertThat(call("add", bob.put("force", true)).has("id")).isTrue();
     }
 
@@ -269,6 +270,50 @@ class AccountAdminTest {
 
         await().until(() -> answers.size() == 2);
         assertThat(answers).containsExactlyInAnyOrder("quota " + ada().quota(), "stateMismatch");
+    }
+
+    @Test
+    void movesAnAliasInOneEntry() throws AdminException {
+        call("setAlias", read());
+        var _ = addBob();
+        int entries = node.log.entries.size();
+
+        call("setAlias", move(ADA));
+
+        assertThat(node.log.entries).hasSize(entries + 1);
+        assertThat(ownerOfAlias()).isEqualTo("bob@example.org");
+        assertThat(node.store.read(reads -> reads.account(ADA)).orElseThrow().aliases())
+                .isEmpty();
+    }
+
+    @Test
+    void leavesAnAliasWhereItIsWhenItsMoveIsRefused() throws AdminException {
+        call("setAlias", read());
+        var _ = addBob();
+        node.writeMany(1000, number -> new Command.SetAlias("bob@example.org", number + "@example.org", true));
+
+        assertThatThrownBy(() -> call("setAlias", move(ADA))).hasMessageContaining("at most 1000 aliases");
+        assertThatThrownBy(() -> call("setAlias", move("bob@example.org"))).hasMessageContaining("is no alias of");
+        assertThatThrownBy(() -> call("setAlias", move(ADA).put("present", false)))
+                .hasMessageContaining("either removed or taken");
+
+        assertThat(ownerOfAlias()).isEqualTo(ADA);
+    }
+
+    private static ObjectNode move(String from) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("address", "bob@example.org")
+                .put("alias", "Info@example.org")
+                .put("present", true)
+                .put("from", from);
+    }
+
+    private String ownerOfAlias() {
+        return node.store
+                .read(reads -> reads.account("info@example.org"))
+                .orElseThrow()
+                .address();
     }
 
     @Test

@@ -127,6 +127,18 @@ final class AuditTrailTest {
     }
 
     @Test
+    void namesTheAccountThatLosesAnAlias() {
+        ObjectNode arguments = NOTHING.deepCopy()
+                .put("address", "bob@x")
+                .put("alias", "info@x")
+                .put("present", true)
+                .put("from", "ann@x");
+
+        assertThat(AdminMethod.of("x:Account/setAlias").flatMap(method -> method.deed(arguments)))
+                .contains("added the alias info@x of bob@x, taken from ann@x");
+    }
+
+    @Test
     void keepsNoKeyThatWasGivenAsItsFingerprint() {
         String key = "the cluster key itself";
         Optional<String> refusal = Optional.ofNullable(

@@ -47,6 +47,7 @@ public final class SampleCommands {
         all.put("set-enabled", new Command.SetEnabled("ann@example.org", true));
         all.put("set-quota", new Command.SetQuota("ann@example.org", 5_000_000_000L));
         all.put("announced", new Command.Announced(ACCOUNT, MAILBOX, 5_000_000_000L));
+        all.put("move-alias", new Command.MoveAlias("info@example.org", "ann@example.org", "bob@example.org"));
         all.put("set-alias", new Command.SetAlias("ann@example.org", "anna@example.org", true));
         all.put(
                 "if-account-in-state",
