@@ -35,6 +35,9 @@ final class MaildirSource implements MailSource {
     private final Path root;
     private final FileTree tree;
 
+    /** Maildirs of their own below the root. */
+    private final List<Path> others;
+
     /** Each folder with the number of its messages at the start. */
     private final Map<Path, Integer> folders = new LinkedHashMap<>();
 
@@ -50,9 +53,23 @@ final class MaildirSource implements MailSource {
         }
         root = directory;
         tree = new FileTree(directory, MaildirSource::isPart);
+        others = tree.find(this::isAnotherRoot);
         for (Path folder : tree.find(MaildirSource::isFolder)) {
-            folders.put(folder, files(folder).size());
+            if (others.stream().noneMatch(folder::startsWith)) {
+                folders.put(folder, files(folder).size());
+            }
         }
+    }
+
+    /** Some hosting panels keep the Maildirs of a domain's users inside that of its owner. Dovecot and Courier have these files at a root only. */
+    private boolean isAnotherRoot(Path directory) {
+        String name = String.valueOf(directory.getFileName());
+        return !directory.equals(root)
+                && !name.startsWith(".")
+                && !name.equalsIgnoreCase("INBOX")
+                && Stream.of("dovecot-uidvalidity", "maildirsize")
+                        .map(directory::resolve)
+                        .anyMatch(Files::isRegularFile);
     }
 
     /** One part is enough: some archives drop empty directories. */
@@ -120,6 +137,8 @@ final class MaildirSource implements MailSource {
     @Override
     public void read(Reader reader) throws IOException {
         tree.tellUnreadable(reader);
+        others.forEach(other -> reader.leftOut(
+                other.toString(), "it is a Maildir of its own, perhaps another user's: import it by itself"));
         for (Path file : tree.find(MaildirSource::isMbox)) {
             reader.leftOut(file.toString(), "it seems to be an mbox: import it with --mbox");
         }

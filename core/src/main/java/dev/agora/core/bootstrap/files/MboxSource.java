@@ -1,5 +1,6 @@
 package dev.agora.core.bootstrap.files;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -71,6 +72,7 @@ final class MboxSource implements MailSource {
         long before = 0;
         for (Path file : files) {
             InputStream opened;
+            List<Object> state = state(file);
             try {
                 opened = MailFile.open(file);
             } catch (IOException unreadable) {
@@ -82,7 +84,18 @@ final class MboxSource implements MailSource {
                 new MboxMessages(file, mailbox(file), reader, before).read(lines);
                 before += lines.offset();
             }
+            if (!state.equals(state(file))) { // A mail program shifts the rest of the file when it removes a message.
+                reader.leftOut(
+                        file.toString(),
+                        "it changed while it was read, so a message may be missing or damaged: import a copy of it");
+            }
         }
+    }
+
+    /** Size and time of a file; nothing for a pipe. */
+    private static List<Object> state(Path path) {
+        File file = path.toFile();
+        return file.isFile() ? List.of(file.length(), file.lastModified()) : List.of();
     }
 
     private String mailbox(Path file) {

@@ -252,6 +252,22 @@ class MailSourceTest {
     }
 
     @Test
+    void takesALinkedFolderOnceAndNoMaildirOfAnotherUser() throws IOException {
+        put("M/cur/1", "A: own");
+        put("M/.Sent/cur/1", "A: sent");
+        put("M/example.org/bob/.Drafts/cur/1", "A: private");
+        put("M/example.org/bob/dovecot-uidvalidity", "1");
+        Files.createSymbolicLink(home.resolve("M/.Sent Items"), Path.of(".Sent"));
+        Files.createSymbolicLink(home.resolve("M/.bob@example_org"), Path.of("example.org/bob"));
+
+        assertThat(maildir())
+                .containsExactly(
+                        "left out: it is a Maildir of its own, perhaps another user's: import it by itself",
+                        "[INBOX]" + EARLY + "A: own",
+                        "[Sent]" + EARLY + "A: sent");
+    }
+
+    @Test
     void followsNoLinkOfAUserToAnotherUsersFiles() throws IOException {
         put("M/cur/1", "A: own");
         put("boxes/inbox", FROM + "A: own\n");
@@ -417,6 +433,17 @@ class MailSourceTest {
                 Files.createDirectories(home.resolve("M/.New/cur")).resolve("1"));
 
         assertThat(read(source)).last().asString().contains("run the import again");
+    }
+
+    @Test
+    void tellsOfAnMboxThatChangesWhileItIsRead() throws IOException {
+        Path file = Files.writeString(home.resolve("mail"), FROM + "A: b\n");
+
+        List<String> found = read(
+                MailSource.mbox(file),
+                () -> assertThat(file.toFile().setLastModified(0)).isTrue());
+
+        assertThat(found).last().asString().contains("it changed while it was read");
     }
 
     @Test

@@ -15,8 +15,18 @@ final class SourceNotes implements MailSource.Reader {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private String head = "";
 
+    private final Runnable afterMessage;
+
+    private SourceNotes(Runnable afterMessage) {
+        this.afterMessage = afterMessage;
+    }
+
     static List<String> read(MailSource source) throws IOException {
-        SourceNotes notes = new SourceNotes();
+        return read(source, () -> {});
+    }
+
+    static List<String> read(MailSource source, Runnable afterMessage) throws IOException {
+        SourceNotes notes = new SourceNotes(afterMessage);
         source.read(notes);
         return notes.lines;
     }
@@ -41,6 +51,7 @@ final class SourceNotes implements MailSource.Reader {
     @Override
     public void end() {
         lines.add(head + bytes.toString(StandardCharsets.ISO_8859_1));
+        afterMessage.run();
     }
 
     @Override
