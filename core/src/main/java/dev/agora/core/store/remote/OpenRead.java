@@ -31,6 +31,10 @@ final class OpenRead {
         this.patience = patience;
     }
 
+    Duration patience() {
+        return patience;
+    }
+
     /** Answers calls on {@code rows}. */
     void run(StateReader rows) {
         Place place = Place.of(rows);

@@ -38,7 +38,7 @@ public final class ReadServer implements AutoCloseable {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("read-", 0).factory());
 
-    /** Serves the rows of {@code store} to other nodes, which get an answer within {@code patience}. */
+    /** Serves the rows of {@code store} to other nodes, which get an answer within {@code patience}, or within their own timeout if that is longer. */
     public ReadServer(Store store, Supplier<History> history, NodeRpc rpc, Duration patience) {
         this.store = store;
         this.history = history;
@@ -52,12 +52,11 @@ public final class ReadServer implements AutoCloseable {
         Name name = new Name(caller, request.getRead());
         if (!request.hasLeast()) {
             Held held = reads.get(name);
-            return held == null ? only(ReadAnswer.Kind.OVER) : wait(held.read.ask(request));
+            return held == null ? only(ReadAnswer.Kind.OVER) : ask(held.read, request);
         }
         Place least = Place.of(request.getLeast());
         store.awaitApplied(least.index(), patience.dividedBy(2));
-        ReadAnswer first =
-                wait(begin(name, Duration.ofMillis(request.getTimeoutMillis())).ask(request));
+        ReadAnswer first = ask(begin(name, Duration.ofMillis(request.getTimeoutMillis())), request);
         if (Place.of(first.getPlace()).compareTo(least) < 0) {
             end(name);
             return only(ReadAnswer.Kind.BEHIND);
@@ -114,8 +113,9 @@ public final class ReadServer implements AutoCloseable {
                 .build();
     }
 
-    private ReadAnswer wait(CompletableFuture<ReadAnswer> answer) {
-        if (!Deadline.endsWithin(patience, answer)) {
+    private static ReadAnswer ask(OpenRead read, ReadRequest request) {
+        CompletableFuture<ReadAnswer> answer = read.ask(request);
+        if (!Deadline.endsWithin(read.patience(), answer)) {
             return only(ReadAnswer.Kind.OVER);
         }
         if (answer.isCompletedExceptionally()) {
