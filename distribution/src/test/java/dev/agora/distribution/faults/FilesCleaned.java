@@ -1,19 +1,15 @@
 package dev.agora.distribution.faults;
 
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.distribution.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** A cleaner removes the files named like logs on all running nodes, as one job that all machines share would. Later all are killed. */
 final class FilesCleaned implements Fault {
-    /** The open segment of the Raft log, and the store's write-ahead log. */
-    private static final Pattern LIKE_A_LOG = Pattern.compile("raft/.*/log_inprogress_\\d+|store/.*\\.log");
-
     /** A store looks at its files every five seconds. */
     private static final Duration UNTIL_THE_KILL = Duration.ofSeconds(8);
 
@@ -41,15 +37,19 @@ final class FilesCleaned implements Fault {
         }
     }
 
+    /** The store's write-ahead log and the open segment, by names alone: other files come and go meanwhile, and a walk would stumble over them. */
     private static void clean(Path data) throws IOException {
-        for (String folder : List.of("store", "raft")) {
-            try (Stream<Path> files = Files.walk(data.resolve(folder), 3)) {
-                for (Path file : files.toList()) {
-                    if (LIKE_A_LOG.matcher(data.relativize(file).toString()).matches()) {
-                        Files.deleteIfExists(file);
-                    }
-                }
-            }
+        for (Path database : DurableFiles.entries(data.resolve("store"), "db-*")) {
+            delete(database, "*.log");
+        }
+        for (Path group : DurableFiles.entries(data.resolve("raft"))) {
+            delete(group.resolve("current"), "log_inprogress_*");
+        }
+    }
+
+    private static void delete(Path folder, String glob) throws IOException {
+        for (Path file : DurableFiles.entries(folder, glob)) {
+            Files.deleteIfExists(file);
         }
     }
 

@@ -105,7 +105,7 @@ class RocksDatabaseTest {
             write(database, 1);
             Files.delete(folder.resolve("LOCK"));
             for (Path wal : DurableFiles.entries(folder, "*.log")) {
-                Files.delete(wal);
+                Files.deleteIfExists(wal); // RocksDB may be removing the former one.
             }
 
             database.review();
