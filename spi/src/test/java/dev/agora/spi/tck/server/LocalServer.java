@@ -26,12 +26,10 @@ final class LocalServer implements ServerProcess {
      * Tells the server's process id, and kills it, also a stopped one, when the pipe from this JVM closes: so it ends with the
      * JVM, however that ends. An interrupt from the keyboard ends the waiting, not the shell. The server's descendants are
      * killed too, where {@code pgrep} is installed; a process group would miss those that begin a session, as PostgreSQL's do.
-     * A server that has ended by itself is left alone there, for its id may be another process's by then.
      */
     private static final String WATCHDOG =
             "end() { kill -STOP $1; for child in $(pgrep -P $1); do end $child; done; kill -KILL $1; };"
-                    + " trap : INT TERM HUP; \"$@\" >>\"$0\" 2>&1 & pid=$!; echo $pid; cat >/dev/null;"
-                    + " if ! command -v pgrep >/dev/null || pgrep -P $$ | grep -qx $pid; then end $pid; fi; wait $pid";
+                    + " trap : INT TERM HUP; \"$@\" >>\"$0\" 2>&1 & pid=$!; echo $pid; cat >/dev/null; end $pid; wait $pid";
 
     private final ServerPlan plan;
     private final Path log;
