@@ -60,11 +60,11 @@ record RaftParts(
                 around.applier()::damageOf,
                 sources.ticker(),
                 settings.electionTimeout().dividedBy(2));
-        Optional<ReplicaCheck> check = around.check().isPresent()
-                ? Optional.of(around.check()
-                        .get()
-                        .beside(directory, around.applier().lastApplied().index()))
-                : Optional.empty();
+        long applied = around.applier().lastApplied().index();
+        Optional<ReplicaCheck> check = around.check();
+        if (check.isPresent()) {
+            check = Optional.of(check.get().beside(directory, applied));
+        }
         LogMark mark = LogMark.open(directory.path(), identity.data());
         Machines machines = new Machines(around.applier(), mark);
         Path storage = directory.path().resolve(DataDirectory.RAFT);

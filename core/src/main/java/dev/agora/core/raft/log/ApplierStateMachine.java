@@ -136,8 +136,8 @@ public final class ApplierStateMachine extends BaseStateMachine implements LogFa
     public void reinitialize() throws IOException {
         storage.reload();
         Optional<TermIndex> installed = storage.latestAt();
-        if (installed
-                .isPresent()) { // Else a power failure might leave the store ahead of it, and the replica in doubt.
+        // Else a power failure might leave the store ahead of the snapshot, and the replica in doubt.
+        if (installed.isPresent()) {
             CheckpointStorage.syncInstalled(storage.path(installed.get()));
         }
         loadLatest();

@@ -171,11 +171,7 @@ public final class CommandCodec {
             case SKIP_IDS -> new Command.SkipIds(r.getSkipIds().getHighest());
             case PURGE -> new Command.Purge(r.getPurge().getGraceMillis());
             case RAISE_UID_VALIDITY -> MailboxCodec.raiseValidity(r.getRaiseUidValidity());
-            case ANNOUNCED ->
-                new Command.Announced(
-                        new AccountId(r.getAnnounced().getAccount()),
-                        new MailboxId(r.getAnnounced().getMailbox()),
-                        r.getAnnounced().getBelow());
+            case ANNOUNCED -> announced(r.getAnnounced());
             case PUT_SETTING -> SettingCodec.put(r.getPutSetting());
             case SWAP_SETTINGS -> SettingCodec.swap(r.getSwapSettings());
             case FORMAT_VERSION ->
@@ -211,6 +207,11 @@ public final class CommandCodec {
 
     private static Command moveAlias(MoveAliasRecord record) {
         return new Command.MoveAlias(record.getAlias(), record.getFrom(), record.getTo());
+    }
+
+    private static Command announced(AnnouncedRecord record) {
+        return new Command.Announced(
+                new AccountId(record.getAccount()), new MailboxId(record.getMailbox()), record.getBelow());
     }
 
     private static Command setAlias(SetAliasRecord record) {
