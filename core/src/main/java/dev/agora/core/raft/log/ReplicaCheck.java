@@ -87,7 +87,7 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
         return loss;
     }
 
-    /** What speaks against a replica, if anything. Pure. A torn entry behind the mark was never acknowledged, and is cut off. */
+    /** What speaks against a replica, if anything. Pure. A torn entry behind the mark is left to {@link #beside}, which asks the store. */
     static Optional<String> doubt(LogInspection.Finding finding, Optional<LogMark.Found> mark) {
         if (mark.isEmpty()) {
             return Optional.of("the file " + LogMark.FILE + " is missing or damaged");
