@@ -32,8 +32,8 @@ final class Leaderless {
             return "no majority of " + group + " is in sight" + absent + present(missing, view);
         }
         if (!view.self().hasReplica()) {
-            return "no replica that knows a leader answers this front end in time" + absent + "; look at its links to "
-                    + group + ", and at their own status";
+            return "no leader answers this front end in time" + absent + "; look at its links to " + group
+                    + ", and at their own status";
         }
         return group + " have no leader yet" + absent + (lasts ? REMEDY : "");
     }

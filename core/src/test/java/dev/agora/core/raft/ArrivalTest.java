@@ -116,7 +116,7 @@ class ArrivalTest {
         Arrival frontEnd = arrivalOf(ReplicaKind.NONE);
 
         assertThat(beat(frontEnd::member).isolation().orElseThrow())
-                .contains("no replica that knows a leader answers this front end in time; look at its links");
+                .contains("no leader answers this front end in time; look at its links");
     }
 
     @Test

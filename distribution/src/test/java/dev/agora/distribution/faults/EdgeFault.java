@@ -29,6 +29,7 @@ record EdgeFault(String name, Function<Scene, NodeProcess> victim, Harm harm) im
         WIPED,
         FROZEN,
         CUT,
+        CUT_FROM_LEADER,
         CUT_BUT_FROM_FRONT_END,
         HEARS_ONLY_FRONT_END
     }
@@ -149,6 +150,14 @@ record EdgeFault(String name, Function<Scene, NodeProcess> victim, Harm harm) im
             }
             case FROZEN -> node.signal("STOP");
             case CUT -> scene.isolate(node);
+            case CUT_FROM_LEADER -> {
+                scene.network().part(node.id(), scene.leader().id());
+                Patience.await(
+                        "the node says that it has no leader",
+                        () -> node.status()
+                                .filter(status -> status.toString().contains("no leader answers"))
+                                .isPresent());
+            }
             case HEARS_ONLY_FRONT_END -> {
                 for (NodeProcess other : scene.others(node).subList(0, NODES - 2)) {
                     scene.network().cut(other.id(), node.id());
@@ -168,7 +177,7 @@ record EdgeFault(String name, Function<Scene, NodeProcess> victim, Harm harm) im
         switch (harm) {
             case KILLED, WIPED -> node.start();
             case FROZEN -> node.signal("CONT");
-            case CUT, CUT_BUT_FROM_FRONT_END, HEARS_ONLY_FRONT_END ->
+            case CUT, CUT_FROM_LEADER, CUT_BUT_FROM_FRONT_END, HEARS_ONLY_FRONT_END ->
                 scene.network().heal();
         }
         ProcessCluster.awaitOpen(node);

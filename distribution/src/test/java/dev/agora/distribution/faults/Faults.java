@@ -97,6 +97,7 @@ final class Faults {
             new EdgeFault("serving-cut", EdgeFault::serving, Harm.CUT_BUT_FROM_FRONT_END),
             new EdgeFault("follower-deaf", scene -> scene.others(scene.leader()).getFirst(), Harm.HEARS_ONLY_FRONT_END),
             new EdgeFault("front-end-cut", EdgeFault::frontEnd, Harm.CUT),
+            new EdgeFault("front-end-cut-from-leader", EdgeFault::frontEnd, Harm.CUT_FROM_LEADER),
             new EdgeFault("read-only-killed", EdgeFault::readOnly, Harm.KILLED),
             new EdgeFault("read-only-wiped", EdgeFault::readOnly, Harm.WIPED));
 

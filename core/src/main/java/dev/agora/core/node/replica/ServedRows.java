@@ -66,10 +66,7 @@ public record ServedRows(
             return new ServedRows(own, raft, Optional.empty(), Optional.of(erasure), timeout);
         }
         if (own.lastApplied().index() > 0) {
-            log.warn(
-                    "this front end still has the mail of its earlier replica in {}, and erases none of it that users delete. Empty that"
-                            + " directory once 'agora cluster explain' finds nothing wrong on the other nodes, but keep each folder of aside/ that has no file 'imported'",
-                    config.dataPath());
+            adviseOnceJoined(config.dataPath(), raft);
         }
         RemoteStore remote = closing.add(
                 "remote store",
@@ -80,6 +77,19 @@ public record ServedRows(
                         sources.ticker(),
                         sources.random().nextLong()));
         return new ServedRows(remote, raft, Optional.of(remote), Optional.empty(), timeout);
+    }
+
+    /** Until its cluster serves the front end, nothing shows that the others have this mail. */
+    private static void adviseOnceJoined(Path data, RaftNode raft) {
+        AtomicBoolean isSaid = new AtomicBoolean();
+        raft.readiness().listen(now -> {
+            if (now.isJoined() && !isSaid.getAndSet(true)) {
+                log.warn(
+                        "this front end still has the mail of its earlier replica in {}, and erases none of it that users delete. Empty that"
+                                + " directory once 'agora cluster explain' finds nothing wrong here, but keep each folder of aside/ that has no file 'imported'",
+                        data);
+            }
+        });
     }
 
     private static RemoteStore.Replicas replicas(RaftNode raft) {

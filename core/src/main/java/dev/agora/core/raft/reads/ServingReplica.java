@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -41,15 +42,23 @@ public final class ServingReplica {
 
     private static final int SMOOTHING = 4;
 
+    /** A leader that has left so many questions in a row unanswered is out of reach. */
+    private static final int MISSES_OF_SILENCE = 4;
+
     private final NodeRpc rpc;
     private final Lane lane;
     private final Ticker ticker;
     private final Duration timeout;
     private final Map<NodeId, Heard> heard = new HashMap<>();
+    /** The questions in a row that a replica has left unanswered. */
+    private final Map<NodeId, Integer> misses = new HashMap<>();
+
     private int looks;
     private int ownFormat;
     /** The cluster whose replicas may serve; empty while none may. It never changes once one has served. */
     private Optional<ClusterId> wanted = Optional.empty();
+    /** The cluster whose accounts lie in this node's own data directory. */
+    private Optional<ClusterId> held = Optional.empty();
     /** Why none may although replicas are in sight. */
     private Optional<String> doubt = Optional.empty();
 
@@ -61,12 +70,21 @@ public final class ServingReplica {
     /** The last one that was chosen, published to those who ask for the group; null before the first. */
     private volatile @Nullable Heard last;
 
+    /** Whether the leader that the chosen one names does not answer this node; published with it. */
+    private volatile boolean isLeaderSilent;
+
     /** A replica that is silent for {@code timeout} serves nobody. */
     public ServingReplica(NodeRpc rpc, Lane lane, Ticker ticker, Duration timeout) {
         this.rpc = rpc;
         this.lane = lane;
         this.ticker = ticker;
         this.timeout = timeout;
+    }
+
+    /** Lets no other cluster serve this node, which was a replica of that one and may have the only copy of its mail. For the raft lane. */
+    public void keepTo(ClusterId cluster) {
+        lane.requireOwner();
+        held = Optional.of(cluster);
     }
 
     /** Lets other nodes ask this one for its part in a group. */
@@ -117,14 +135,14 @@ public final class ServingReplica {
         });
     }
 
-    /** The log as the replica sees it; this node has no role in it, and no leader while no replica is in reach. */
+    /** The log as the replica sees it; this node has no role in it, and no leader while no replica is in reach, or the leader is not. */
     public LogStatus status() {
         Heard known = last;
         if (known == null) {
             return new LogStatus(Optional.empty(), LogStatus.Role.NONE, Optional.empty(), 0, 0, List.of(), List.of());
         }
         GroupAnswer group = known.group;
-        boolean isLed = chosen != null && !known.isLeaderless();
+        boolean isLed = chosen != null && !known.isLeaderless() && !isLeaderSilent;
         return new LogStatus(
                 Optional.of(known.cluster()),
                 LogStatus.Role.NONE,
@@ -151,17 +169,19 @@ public final class ServingReplica {
                                 .collect(Collectors.toSet())));
     }
 
-    /** Asks the replica that serves, and all in sight when it is their turn, or when none serves or knows a leader; the answers come later. */
+    /** Asks the replica that serves, and all in sight when it is their turn, or when the way to a leader is in doubt; the answers come later. */
     public void look(MembershipView view) {
         lane.requireOwner();
         ownFormat = view.self().metadata().formatVersion();
         List<NodeId> replicas = replicas(view);
         heard.values().removeIf(one -> !replicas.contains(one.node) || !wanted.equals(Optional.of(one.cluster())));
+        misses.keySet().retainAll(replicas);
         choose();
         boolean isOthersTurn = looks++ % LOOKS_BETWEEN_ALL == 0;
         Heard serving = chosen;
-        for (NodeId replica :
-                isOthersTurn || serving == null || serving.isLeaderless() ? replicas : List.of(serving.node)) {
+        for (NodeId replica : isOthersTurn || serving == null || serving.isLeaderless() || missesOfLeader(serving) > 0
+                ? replicas
+                : List.of(serving.node)) {
             long asked = ticker.nanos();
             rpc.callForRecord(replica, GROUP, new byte[0], GroupAnswer.parser(), timeout)
                     .whenComplete((group, _) -> {
@@ -210,7 +230,7 @@ public final class ServingReplica {
                 .anyMatch(voter -> voter.metadata().cluster().equals(own));
         replacement = own.filter(cluster -> !mayReturn && !inSight.isEmpty() && !inSight.contains(cluster))
                 .map(cluster -> "its cluster " + cluster + " is gone, and it sees " + inSight);
-        wanted = own.or(() -> inSight.stream().findFirst().filter(_ -> inSight.size() == 1));
+        wanted = own.or(() -> held).or(() -> inSight.stream().findFirst().filter(_ -> inSight.size() == 1));
         doubt = inSight.isEmpty() || wanted.filter(inSight::contains).isPresent()
                 ? Optional.empty()
                 : Optional.of(words(own, inSight));
@@ -226,7 +246,12 @@ public final class ServingReplica {
                 .toList();
     }
 
-    private static String words(Optional<ClusterId> own, List<ClusterId> inSight) {
+    private String words(Optional<ClusterId> own, List<ClusterId> inSight) {
+        if (held.isPresent()) {
+            return "has the mail of cluster " + held.get() + " in its data.path, and sees only " + inSight
+                    + ". That may be the only copy: start this node as a voter until the others have it."
+                    + " To serve another cluster, move the directory away";
+        }
         return own.map(cluster -> "waits for the replicas of its cluster " + cluster + ", and sees only " + inSight
                         + ": start them, or restart this node if they are gone for good")
                 .orElse("sees the clusters " + inSight + ", which have the same key, and cannot tell which one is"
@@ -234,6 +259,7 @@ public final class ServingReplica {
     }
 
     private void hear(NodeId replica, @Nullable GroupAnswer group, long nanos) {
+        misses.compute(replica, (_, before) -> group == null ? Objects.requireNonNullElse(before, 0) + 1 : 0);
         if (group == null
                 || group.getGroup().isEmpty()
                 || !wanted.equals(Optional.of(Records.cluster(group.getCluster())))) {
@@ -247,10 +273,18 @@ public final class ServingReplica {
     }
 
     private void choose() {
-        chosen = refusal().isPresent() ? null : choose(heard.values(), node()).orElse(null);
-        if (chosen != null) {
-            last = chosen;
+        Heard best =
+                refusal().isPresent() ? null : choose(heard.values(), node()).orElse(null);
+        chosen = best;
+        if (best != null) {
+            last = best;
+            isLeaderSilent = missesOfLeader(best) >= MISSES_OF_SILENCE;
         }
+    }
+
+    /** Writes and confirmed reads go to the leader itself, so it is not enough that the serving replica reaches it. */
+    private int missesOfLeader(Heard serving) {
+        return serving.isLeaderless() ? 0 : misses.getOrDefault(new NodeId(serving.group.getLeader()), 0);
     }
 
     /** The best one; the present one stays while no other is much nearer, or knows a leader that it does not. */

@@ -17,20 +17,23 @@ import dev.agora.core.raft.directory.Records;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wireformat.raft.GroupAnswer;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which cluster serves a front end that sees two with its key. In the wrong one its users do not exist, and their mail would bounce. */
+/** Whom a front end relies on. In the wrong one of two clusters with its key its users do not exist, and their mail would bounce. */
 class TwoClustersTest implements NodeRpc {
     private static final ClusterId OWN = new ClusterId(1, 1);
     private static final ClusterId OTHER = new ClusterId(2, 2);
@@ -38,6 +41,7 @@ class TwoClustersTest implements NodeRpc {
     private final Lane lane = new Lane("raft");
     private final ServingReplica serving = new ServingReplica(this, lane, Ticker.system(), Duration.ofSeconds(1));
     private final Map<NodeId, GroupAnswer> answers = new HashMap<>();
+    private final Set<NodeId> silent = new HashSet<>();
 
     @AfterEach
     void close() {
@@ -90,6 +94,38 @@ class TwoClustersTest implements NodeRpc {
         assertThat(serving.cluster()).contains(OWN);
     }
 
+    @Test
+    void refusesAnotherClusterThanThatOfItsEarlierReplica() {
+        lane.execute(() -> serving.keepTo(OWN));
+
+        look(up(2, OTHER));
+
+        assertThat(serving.node()).isEmpty();
+        assertThat(serving.refusal().orElseThrow()).contains(OWN.toString(), "only copy", "as a voter");
+        look(up(1, OWN), up(2, OTHER));
+        assertThat(serving.cluster()).contains(OWN);
+    }
+
+    @Test
+    void knowsNoLeaderWhileOnlyAFollowerAnswers() {
+        Member leader = up(1, OWN);
+        Member follower = up(2, OWN);
+        answers.computeIfPresent(
+                follower.id(), (_, own) -> own.toBuilder().setLeader(1).build());
+        look(leader, follower);
+        silent.add(leader.id());
+
+        for (int looks = 0; looks < 8; looks++) {
+            look(leader, follower);
+        }
+
+        assertThat(serving.node()).contains(follower.id());
+        assertThat(serving.status().leader()).isEmpty();
+        silent.clear();
+        look(leader, follower);
+        assertThat(serving.status().leader()).contains(leader.id());
+    }
+
     /** Looks, and waits until the answers are heard. */
     private void look(Member... members) {
         Member self =
@@ -128,6 +164,9 @@ class TwoClustersTest implements NodeRpc {
 
     @Override
     public CompletionStage<byte[]> call(NodeId node, String method, byte[] request, Duration timeout) {
+        if (silent.contains(node)) {
+            return CompletableFuture.failedFuture(new RpcException(RpcException.Kind.NOT_SENT, "cut off", null));
+        }
         return CompletableFuture.completedFuture(
                 answers.getOrDefault(node, GroupAnswer.getDefaultInstance()).toByteArray());
     }
