@@ -231,7 +231,9 @@ public final class Administration {
                         parts.bodies,
                         replication::noSpace,
                         parts.resyncOthers));
-        if (config.cluster().replica() != ReplicaKind.NONE) {
+        if (config.cluster().replica() == ReplicaKind.NONE) {
+            imports.startOnFrontEnd(replication.raft().dataLoss());
+        } else {
             imports.start(replication.raft().dataLoss());
         }
         return imports;

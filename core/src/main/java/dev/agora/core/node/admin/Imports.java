@@ -57,7 +57,9 @@ final class Imports implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Imports.class);
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final String MERGE = "merge ";
-    private static final Optional<String> BY_ITSELF = Optional.of("it imports that by itself");
+    private static final String BY_ITSELF = "it imports that by itself";
+    private static final String NOT_ON_FRONT_END =
+            "a front end imports nothing, so start it as a replica until that is done; or remove a folder of aside/ that you know to hold nothing new";
 
     private final Path data;
     private final RocksStore store;
@@ -90,17 +92,26 @@ final class Imports implements AutoCloseable {
 
     /** Begins to look for replicas that were set aside, and tells {@code loss} whether one waits. */
     void start(DataLoss loss) {
-        loss.importWaits(look(() -> false));
-        var _ = lane.every(PERIOD, () -> loss.importWaits(look(writer::catchUp)));
+        watch(loss, writer::catchUp, BY_ITSELF);
+    }
+
+    /** The same without importing, for that needs the node's own replica. */
+    void startOnFrontEnd(DataLoss loss) {
+        watch(loss, () -> false, NOT_ON_FRONT_END);
+    }
+
+    private void watch(DataLoss loss, BooleanSupplier mayImport, String otherwise) {
+        loss.importWaits(look(() -> false, otherwise));
+        var _ = lane.every(PERIOD, () -> loss.importWaits(look(mayImport, otherwise)));
     }
 
     /** Imports what was set aside, the oldest first, if {@code mayImport}; returns why something is left for the next look. */
-    private Optional<String> look(BooleanSupplier mayImport) {
+    private Optional<String> look(BooleanSupplier mayImport, String otherwise) {
         try {
             List<IOException> failures = new ArrayList<>();
             List<UnusedReplica> waiting = waiting(failures::add);
             if (!waiting.isEmpty() && !mayImport.getAsBoolean()) {
-                return BY_ITSELF;
+                return Optional.of(otherwise);
             }
             for (UnusedReplica replica : waiting) {
                 try {

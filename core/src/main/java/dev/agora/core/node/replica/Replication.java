@@ -44,6 +44,11 @@ public record Replication(
         }
     }
 
+    /** Why this node's replica cannot be read. Empty on a front end, which serves nothing from the store of its earlier replica. */
+    public Optional<String> damage() {
+        return store.damage().filter(_ -> rows.remote().isEmpty());
+    }
+
     /** Seals what is stored. */
     public SecretSealer secrets() {
         return secret.secrets(served());

@@ -81,7 +81,7 @@ public record Health(Signs signs, List<Warning> warnings, WallClock clock) imple
         RocksStore store = replication.store();
         Signs signs = new Signs(
                 raft.readiness()::now,
-                store::damage,
+                replication::damage,
                 raft::logFailure,
                 raft::lag,
                 raft::failure,
@@ -201,7 +201,7 @@ public record Health(Signs signs, List<Warning> warnings, WallClock clock) imple
                 ? Optional.empty()
                 : Optional.of(
                         health.sentence()
-                                + "; notifications go from node to node meanwhile. 'agora coordinator set' changes to another one");
+                                + "; notifications go from node to node meanwhile. 'agora coordinator set' changes the settings that the cluster has stored for it, or the type");
     }
 
     /** A node that is cut off or still joins says so already, and that is why it does not hear the others. */

@@ -195,6 +195,19 @@ class UnfinishedRestoreIT {
         assertThat(node.delivery.resolve(BOB)).isInstanceOf(Resolution.Unavailable.class);
     }
 
+    @Test
+    void saysOnAFrontEndThatAnImportWaits() throws IOException {
+        try (DataDirectory former = DataDirectory.open(
+                home.resolve("data/aside/1"), Optional.empty(), new NodeId(1), RandomSource.secure())) {
+            former.change(empty -> empty.joined(new ClusterEpoch(FORMER, 0)).started());
+        }
+
+        imports.startOnFrontEnd(node.loss);
+
+        assertThat(node.loss.isImportDue()).isTrue();
+        assertThat(node.loss.words().orElseThrow()).contains("not imported yet", "start it as a replica");
+    }
+
     /** Ten such logins would block an office, and the block would outlast the restore. */
     @Test
     void countsNoLoginOfAMissingAccountAsAGuess() throws IOException {
