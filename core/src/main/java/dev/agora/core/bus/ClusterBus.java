@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * Publishes this node's events to the cluster and delivers the other nodes' events to listeners. The state is confined
  * to the bus lane; other threads enqueue their work, or run it themselves while the lane is idle. A node that has
  * published tells each peer its position within a heartbeat. While the coordinator is not up, or a publish failed or
- * was slow, peers are told at once and fetch the frames. At most 16 384 received payloads or 64 MiB wait; more are
- * dropped, counted, and fetched later. Safe for all threads.
+ * was slow, peers are told at once and fetch the frames. So is a peer whose own coordinator is faulty. At most 16 384
+ * received payloads or 64 MiB wait; more are dropped, counted, and fetched later. Safe for all threads.
  */
 public final class ClusterBus implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ClusterBus.class);
@@ -66,7 +66,7 @@ public final class ClusterBus implements AutoCloseable {
         Inbox inbox =
                 new Inbox(lane, MAX_INBOX_FRAMES, MAX_INBOX_BYTES, this::received, this::dropped, parts.counters());
         this.backends = new Backends(inbox::offer, this::describe);
-        this.publisher = new Publisher(parts, backends::targets, epoch, this::publishFailed);
+        this.publisher = new Publisher(parts, backends::targets, epoch, this::publishFailed, this::sent);
         this.calls = new NodeCalls(parts, rpc, publisher, epoch, this::isUp, listeners);
         this.receiver = calls.receiver();
         this.watch = new BusWatch(parts, backends, receiver, publisher::last);
@@ -210,6 +210,10 @@ public final class ClusterBus implements AutoCloseable {
 
     private void describe() {
         watch.describe();
+    }
+
+    private void sent() {
+        calls.planTellDeaf();
     }
 
     private void publishFailed() {

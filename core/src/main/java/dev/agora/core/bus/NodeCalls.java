@@ -30,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,7 @@ final class NodeCalls {
     private final Set<NodeId> telling = new HashSet<>();
     private final AtomicInteger waiting = new AtomicInteger();
     private final SoleTask tells;
+    private final SoleTask tellsDeaf;
 
     /** Serves the calls, so it must be made before the node RPC server starts. */
     NodeCalls(
@@ -78,7 +80,8 @@ final class NodeCalls {
         this.publisher = publisher;
         this.epoch = epoch;
         this.isUp = isUp;
-        this.tells = new SoleTask(parts.lane(), this::tell);
+        this.tells = new SoleTask(parts.lane(), () -> tell(_ -> true));
+        this.tellsDeaf = new SoleTask(parts.lane(), () -> tell(this::isDeaf));
         this.receiver = new Receiver(parts, listeners, this);
         rpc.serveAsync(FETCH, (_, bytes) -> onLane(() -> frames(parse(FetchRequestRecord.parser(), bytes))));
         rpc.serveAsync(
@@ -163,6 +166,22 @@ final class NodeCalls {
         tells.plan();
     }
 
+    /** The same for the peers whose own coordinator is faulty, since no frame may reach them. Called for each frame. */
+    void planTellDeaf() {
+        for (Member member : parts.membership().view().members()) {
+            if (isDeaf(member)) {
+                tellsDeaf.plan();
+                return;
+            }
+        }
+    }
+
+    private boolean isDeaf(Member member) {
+        return member.metadata().coordinator().isFault()
+                && member.state().isLive()
+                && !member.id().equals(parts.settings().node());
+    }
+
     /** Asks the live peers which epoch they saw of this node id; ends within a heartbeat. */
     CompletableFuture<Long> epochReported() {
         HelloRequestRecord request = greeting().setRandom(1).build();
@@ -185,12 +204,12 @@ final class NodeCalls {
                         .orElse(0));
     }
 
-    private void tell() {
+    private void tell(Predicate<Member> whom) {
         long last = publisher.last();
         HelloRequestRecord request = greeting(0, true);
         for (Member member : parts.membership().view().livePeers()) {
             NodeId node = member.id();
-            if (telling.add(node)) {
+            if (whom.test(member) && telling.add(node)) {
                 hello(node, request)
                         .whenComplete((answer, failure) -> parts.lane().execute(() -> told(node, last, failure)));
             }
@@ -199,8 +218,13 @@ final class NodeCalls {
 
     private void told(NodeId node, long last, @Nullable Throwable failure) {
         telling.remove(node);
-        if (failure == null && isUrgent() && publisher.last() > last) {
+        if (failure != null || publisher.last() <= last) {
+            return;
+        }
+        if (isUrgent()) {
             planTell();
+        } else {
+            planTellDeaf();
         }
     }
 

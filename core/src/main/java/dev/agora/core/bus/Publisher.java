@@ -48,6 +48,7 @@ final class Publisher {
     private final Supplier<List<Backend>> targets;
     private final Epoch epoch;
     private final Runnable onFailure;
+    private final Runnable onSent;
     private final Throttle gathering;
     private final AtomicBoolean flushPlanned = new AtomicBoolean();
     private final Outgoing outgoing = new Outgoing(MAX_WAITING_EVENTS);
@@ -61,12 +62,18 @@ final class Publisher {
     /** Why the last frame that failed did; empty for one that was late. */
     private String trouble = "";
 
-    /** @param onFailure told on the bus lane when peers must hear of frames by node calls */
-    Publisher(BusParts parts, Supplier<List<Backend>> targets, Epoch epoch, Runnable onFailure) {
+    /**
+     * Both listeners are told on the bus lane.
+     *
+     * @param onFailure told when all peers must hear of frames by node calls
+     * @param onSent told of each frame
+     */
+    Publisher(BusParts parts, Supplier<List<Backend>> targets, Epoch epoch, Runnable onFailure, Runnable onSent) {
         this.parts = parts;
         this.targets = targets;
         this.epoch = epoch;
         this.onFailure = onFailure;
+        this.onSent = onSent;
         this.gathering = new Throttle(parts.lane(), GATHERING, this::flush);
     }
 
@@ -200,6 +207,7 @@ final class Publisher {
                 onFailure.run(); // It may take frames that nobody gets, such as without any peer.
             }
         }
+        onSent.run();
         planLook(now);
     }
 

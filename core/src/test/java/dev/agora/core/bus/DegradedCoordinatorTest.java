@@ -10,6 +10,7 @@ import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BootId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,21 @@ class DegradedCoordinatorTest {
         two.join();
         publishAndAwait(1);
         one.steered().fault = Fault.DEGRADE;
+
+        for (int account = 2; account <= 5; account++) {
+            publishAndAwait(account);
+        }
+
+        assertThat(two.resyncs).isEmpty();
+    }
+
+    @Test
+    void tellsAPeerAtOnceThatAloneHasLostTheBroker() {
+        one.join();
+        two.join();
+        publishAndAwait(1);
+        two.bus.use("InMemory", new AbsentCoordinator("its password is refused", Instant.EPOCH));
+        await().atMost(Duration.ofSeconds(30)).until(() -> two.told().isFault());
 
         for (int account = 2; account <= 5; account++) {
             publishAndAwait(account);
