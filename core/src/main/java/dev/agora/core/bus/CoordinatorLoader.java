@@ -228,7 +228,7 @@ public final class CoordinatorLoader {
                 .map(name -> ", did you mean '" + name + "'? Found ")
                 .orElse("; found ");
         return "no coordinator of type '" + type + "' was found" + meant + byType.keySet() + " in " + searched + failed
-                + "; put its jar there, or choose one of these, " + DEFAULT + " or " + DISABLED;
+                + "; put its jar there and restart this node, or choose one of these, " + DEFAULT + " or " + DISABLED;
     }
 
     private static Map<String, Plugin> index(List<Plugin> providers) {

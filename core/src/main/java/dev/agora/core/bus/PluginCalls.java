@@ -55,7 +55,7 @@ record PluginCalls(Class<?> entry) {
 
     private CoordinatorException fault(String occasion, Throwable fault) {
         String remedy = fault instanceof LinkageError
-                ? "a class that it needs is not in its jar, or in another version; put a complete jar in its place"
+                ? "a class that it needs is not in its jar, or in another version; put a complete jar in its place, and restart this node"
                 : "it is a fault of the plug-in; take another version of it, and tell its author";
         return new CoordinatorException(
                 Kind.BUG,

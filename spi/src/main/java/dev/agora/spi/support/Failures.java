@@ -73,7 +73,7 @@ public final class Failures {
                         "TLS_REFUSED",
                         server + " ended the TLS handshake: " + words(cause)
                                 + "; where it asks for a client's certificate, give " + ClientTls.CERTIFICATE + " and "
-                                + ClientTls.KEY + " *** of an authority that it trusts"));
+                                + ClientTls.KEY + " *** of an authority that it trusts, and not expired"));
             }
             if (cause instanceof UnknownHostException) {
                 return Optional.of(passing(

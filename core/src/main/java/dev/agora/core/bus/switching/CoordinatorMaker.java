@@ -5,6 +5,7 @@ import dev.agora.core.bus.CoordinatorLoan;
 import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.PropertySpec;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -68,6 +69,20 @@ public record CoordinatorMaker(CoordinatorLoader loader, CoordinatorLoan loan, C
                 .map(override -> loader.keys(override, field -> !ofType.contains(field.key())))
                 .ifPresent(fields.keySet()::removeAll);
         return fields;
+    }
+
+    /** The names of the settings that this node gives, and for which the cluster's value has something else. */
+    List<String> idleSettings(String type, Map<String, String> stored) {
+        if (!own.typeWasSet()) {
+            return List.of();
+        }
+        if (!own.type().equals(type)) {
+            return List.of("coordinator.@type");
+        }
+        return shared(type, own.fields()).entrySet().stream()
+                .filter(field -> !field.getValue().equals(stored.get(field.getKey())))
+                .map(field -> "coordinator." + field.getKey())
+                .toList();
     }
 
     /** The own fields that the type knows; all of them when no other type was set that they could be meant for. */

@@ -43,15 +43,16 @@ final class CoordinatorSlots {
     /**
      * Puts one of the node's own settings in use; with trouble the bus runs on node calls alone.
      *
-     * @throws CoordinatorException when its settings do not let it start; the default has none, and never keeps a node from starting
+     * @param isBinding false when the cluster's value will soon take its place
+     * @throws CoordinatorException when binding settings do not let it start; the default has none, and never keeps a node from starting
      */
-    Optional<Trouble> useOwn(String type, Map<String, String> given) {
+    Optional<Trouble> useOwn(String type, Map<String, String> given, boolean isBinding) {
         try {
             bus.use(type, maker.make(type, given));
         } catch (CoordinatorException failed) {
             boolean isDefault = type.equals(CoordinatorLoader.DEFAULT) && given.isEmpty();
             boolean mayPass = isDefault || failed.kind() == CoordinatorException.Kind.TRANSIENT;
-            if (!mayPass && !CoordinatorLoader.isFault(failed)) {
+            if (isBinding && !mayPass && !CoordinatorLoader.isFault(failed)) {
                 throw failed;
             }
             return inUseIsLost(type, new Trouble(failed.getMessage(), !mayPass));

@@ -17,9 +17,11 @@ import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.CoordinatorStep;
 import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.row.CoordinatorValue;
 import dev.agora.core.store.row.StoredCoordinator;
 import dev.agora.core.store.row.StoredCoordinator.Phase;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -96,7 +98,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
             String type = own.override().get();
             log.warn(
                     "coordinator.override: this node starts with coordinator {} whatever the cluster has chosen", type);
-            Optional<Trouble> trouble = slots.useOwn(type, maker.ownFields());
+            Optional<Trouble> trouble = slots.useOwn(type, maker.ownFields(), true);
             started = new SwitchPlan(0, trouble, true);
         } else if (stored.isPresent()) {
             StoredCoordinator row = stored.get();
@@ -105,9 +107,13 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
                     row.value().type(),
                     row.epoch());
             Optional<Trouble> trouble = slots.use(row.value());
+            warnOfIdleSettings(row.value());
             started = new SwitchPlan(row.epoch(), trouble, false);
         } else {
-            Optional<Trouble> trouble = slots.useOwn(own.type(), maker.ownFields());
+            // Only a node that may found a cluster could store these settings. Those of others may be long out of date.
+            boolean mayFound = rows.isReplica()
+                    && membership.view().self().metadata().cluster().isEmpty();
+            Optional<Trouble> trouble = slots.useOwn(own.type(), maker.ownFields(), mayFound);
             started = new SwitchPlan(0, trouble, false);
         }
         lane.execute(() -> {
@@ -116,6 +122,22 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         });
         var _ = membership.listen(_ -> beating.stir());
         beating.start();
+    }
+
+    /** An operator who renews a password or certificate in the node's file expects a restart to apply it. */
+    private void warnOfIdleSettings(CoordinatorValue stored) {
+        try {
+            List<String> idle = fields.open(stored)
+                    .map(given -> maker.idleSettings(stored.type(), given))
+                    .orElse(List.of());
+            if (!idle.isEmpty()) {
+                log.warn(
+                        "{} of this node's settings has no effect, for the cluster has stored another value: change that by 'agora coordinator set', or remove the setting",
+                        String.join(", ", idle));
+            }
+        } catch (UnavailableException away) {
+            log.debug("coordinator: the stored value cannot be compared with this node's settings", away);
+        }
     }
 
     /** A store that cannot be read does not keep the node from starting: only then is a damaged one replaced. */

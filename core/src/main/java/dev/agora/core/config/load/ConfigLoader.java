@@ -293,7 +293,11 @@ public final class ConfigLoader {
                 String field = raw.name().substring("coordinator.".length());
                 fields.put(field, secrets.resolve(raw.value()));
             } catch (Secrets.UnresolvedException unresolved) {
-                problems.add(ConfigProblem.of(raw, unresolved.reason()));
+                problems.add(
+                        ConfigProblem.of(
+                                raw,
+                                unresolved.reason()
+                                        + ". A cluster that has run has stored its coordinator, and then all its settings may be removed here"));
                 coordinatorIsReadable = false;
             }
         });

@@ -73,7 +73,7 @@ class CoordinatorSlotsTest {
 
     @Test
     void opensItsOwnAgainOnceTheAddressIsFree() {
-        slots.useOwn("Zenoh", Map.of());
+        slots.useOwn("Zenoh", Map.of(), true);
         ports.strangerComes();
         slots.openBeside(2, value("Default", Map.of()));
         assertThat(slots.reopen()).isPresent();
@@ -91,7 +91,7 @@ class CoordinatorSlotsTest {
         PeerAddress address = new PeerAddress(1, "127.0.0.1", 7001);
         ports.take(address);
         try (LogLines log = new LogLines(CoordinatorSlots.class.getName())) {
-            assertThat(slots.useOwn("Default", Map.of()))
+            assertThat(slots.useOwn("Default", Map.of(), true))
                     .hasValueSatisfying(trouble -> assertThat(trouble.forGood()).isFalse());
             assertThat(slots.use(value("Default", Map.of()))).isPresent();
 
@@ -106,13 +106,13 @@ class CoordinatorSlotsTest {
 
     @Test
     void refusesToStartWithFieldsForTheDefault() {
-        assertThatThrownBy(() -> slots.useOwn("Default", Map.of("tuning", "much")))
+        assertThatThrownBy(() -> slots.useOwn("Default", Map.of("tuning", "much"), true))
                 .hasMessageContaining("takes no fields");
     }
 
     @Test
     void showsTheOneInUseAsDegradedWhileAnotherHasItsAddressAndReportsAGap() {
-        slots.useOwn("Default", Map.of());
+        slots.useOwn("Default", Map.of(), true);
 
         assertThat(slots.openBeside(2, value("Zenoh", Map.of()))).isEmpty();
 
@@ -148,7 +148,7 @@ class CoordinatorSlotsTest {
 
     @Test
     void leavesTheOneInUseAloneWhenTheTargetsFieldsAreWrong() {
-        slots.useOwn("Zenoh", Map.of());
+        slots.useOwn("Zenoh", Map.of(), true);
 
         assertThat(slots.openBeside(2, value("Zenoh", Map.of("tunig", "much")))).hasValueSatisfying(trouble -> {
             assertThat(trouble.why()).contains("did you mean 'tuning'");
@@ -161,7 +161,7 @@ class CoordinatorSlotsTest {
 
     @Test
     void opensTheOneInUseBesideWhenOnlyOneOfTheTwoListens() {
-        slots.useOwn("First", Map.of());
+        slots.useOwn("First", Map.of(), true);
 
         assertThat(slots.openBeside(2, value("Zenoh", Map.of()))).isEmpty();
 
@@ -174,11 +174,12 @@ class CoordinatorSlotsTest {
 
     @Test
     void runsOnWithoutAPluginThatLacksAClass() {
-        assertThat(slots.useOwn("First", Map.of("refuse", "link")))
+        assertThat(slots.useOwn("First", Map.of("refuse", "link"), true))
                 .hasValueSatisfying(trouble -> assertThat(trouble.forGood()).isTrue());
 
         assertThat(health()).startsWith("First degraded: the plug-in ").contains("NoClassDefFoundError: org/example/");
-        assertThatThrownBy(() -> slots.useOwn("First", Map.of("refuse", "yes"))).hasMessageContaining("refuse is set");
+        assertThatThrownBy(() -> slots.useOwn("First", Map.of("refuse", "yes"), true))
+                .hasMessageContaining("refuse is set");
     }
 
     @Test

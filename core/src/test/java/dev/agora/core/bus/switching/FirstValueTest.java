@@ -3,6 +3,7 @@ package dev.agora.core.bus.switching;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.config.CoordinatorConfig;
+import dev.agora.core.model.NodeId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,28 @@ class FirstValueTest {
 
         assertThat(node.follower.presentType()).isEqualTo("First");
         assertThat(node.follower.presentFields()).contains(Map.of("authSecret", "s3cret"));
+    }
+
+    @Test
+    void startsAFrontEndWithAnOldPasswordBeforeAnyReplica() {
+        cluster.frontEnds.add(new NodeId(3));
+        CoordinatorConfig old = new CoordinatorConfig("First", true, Optional.empty(), Map.of("refuse", "yes"));
+
+        SwitchNode frontEnd = cluster.start(3, 1, old);
+
+        assertThat(frontEnd.bus.health().words()).startsWith("First degraded");
+        cluster.start(1, 1, TestCluster.own("First"));
+        TestCluster.eventually().until(() -> frontEnd.bus.health().isUp());
+    }
+
+    @Test
+    void namesTheOwnSettingsThatTheStoredValueOverrules() {
+        Map<String, String> own = Map.of("authSecret", "renewed", "inbox", "5", "listen", "here");
+        CoordinatorMaker maker = cluster.start(2, 1, new CoordinatorConfig("First", true, Optional.empty(), own)).maker;
+
+        assertThat(maker.idleSettings("First", Map.of("authSecret", "old", "inbox", "5")))
+                .containsExactly("coordinator.authSecret");
+        assertThat(maker.idleSettings("Second", Map.of())).containsExactly("coordinator.@type");
     }
 
     /** Seen in reading: {@code agora coordinator test} tried the node's type with no fields at all. */
