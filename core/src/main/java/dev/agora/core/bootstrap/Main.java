@@ -40,6 +40,7 @@ public final class Main {
 
     private static RunningNode start(AgoraConfig config) throws Exception {
         PosixProcess.keepNewFilesPrivate();
+        Hangup.outlive();
         CarrierWatch.start();
         return NodeAssembly.start(config);
     }

@@ -105,7 +105,7 @@ final class Serving {
 
     /** Runs a node until it stops; returns whether it is to start again. */
     private boolean serveOnce(RunningNode node) {
-        Thread hook = new Thread(() -> stop(node, stopLimit), "shutdown");
+        Thread hook = new Thread(() -> stopBySignal(node), "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         boolean isClosed;
         boolean isProcessEnding;
@@ -130,6 +130,11 @@ final class Serving {
                     "the node cannot start again in this process; look at the device under data.path, and start it");
         }
         return startsAgain;
+    }
+
+    private void stopBySignal(RunningNode node) {
+        LoggerFactory.getLogger(Serving.class).info("the process is told to end, so the node stops");
+        stop(node, stopLimit);
     }
 
     /** Returns whether the node has closed in time. */
