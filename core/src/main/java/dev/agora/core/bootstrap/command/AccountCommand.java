@@ -100,9 +100,12 @@ final class AccountCommand extends CommandGroup {
         account.call(
                 "x:Account/setQuota",
                 NodeOptions.noArguments().put("octets", octets),
-                _ -> octets == 0
+                result -> octets == 0
                         ? "took away the quota of " + account.address + "\n"
-                        : "set the quota of " + account.address + " to " + Quantities.sizeText(octets) + "\n");
+                        : "set the quota of " + account.address + " to " + Quantities.sizeText(octets)
+                                + (result.has("warning")
+                                        ? ", but " + result.path("warning").asText()
+                                        : "") + "\n");
     }
 
     @Command(name = "alias", description = "Gives an account another address by which it gets mail and logs in.")

@@ -2,15 +2,18 @@ package dev.agora.core.node.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.StateCheck;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.security.AccountEditor;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.ReplicatedAccounts;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 
 /** The administration's methods that make, change and delete accounts. Safe for all threads; may block on a commit. */
@@ -61,7 +64,22 @@ record AccountAdmin(ReplicatedAccounts accounts) {
         long octets = AdminHandler.number(arguments, "octets", 0, Long.MAX_VALUE)
                 .orElseThrow(
                         () -> new AdminException("octets must be a whole number below 2^63; 0 stands for no bound"));
-        return account(edit(arguments).setQuota(octets));
+        ObjectNode result = account(edit(arguments).setQuota(octets));
+        long used = octets == 0 ? 0 : used(new AccountId(result.path("id").asLong()));
+        return used == 0 || used < octets
+                ? result
+                : result.put("warning", "the account holds that much already, so it takes no new mail");
+    }
+
+    /** The octets of an account's mail; 0 when they cannot be read now, for the change is made all the same. */
+    private long used(AccountId id) {
+        try {
+            return accounts.byIds(List.of(id)).stream()
+                    .mapToLong(ReplicatedAccounts.Account::octets)
+                    .sum();
+        } catch (UnavailableException unreadable) {
+            return 0;
+        }
     }
 
     private JsonNode alias(JsonNode arguments) throws AdminException {
@@ -105,7 +123,7 @@ record AccountAdmin(ReplicatedAccounts accounts) {
         return StateCheck.expected(arguments).map(editor::ifInState).orElse(editor);
     }
 
-    private static JsonNode account(WriteResult<AccountId> result) throws AdminException {
+    private static ObjectNode account(WriteResult<AccountId> result) throws AdminException {
         WriteResult.Done<AccountId> done =
                 AdminWrites.done(result, "look with 'agora account list' before trying again");
         return JSON.objectNode()

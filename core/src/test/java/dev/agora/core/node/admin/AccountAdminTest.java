@@ -79,6 +79,18 @@ class AccountAdminTest {
     }
 
     @Test
+    void warnsOfAQuotaThatIsUsedUp() throws AdminException {
+        node.deliver(ADA, "text");
+        long used = ada().octets();
+
+        assertThat(call("setQuota", read().put("octets", used)).path("warning").asText())
+                .contains("no new mail");
+        assertThat(call("setQuota", read().put("octets", used + 1)).has("warning"))
+                .isFalse();
+        assertThat(call("setQuota", read().put("octets", 0)).has("warning")).isFalse();
+    }
+
+    @Test
     void refusesArgumentsThatItWouldMisread() {
         BigInteger wraps = BigInteger.TWO.pow(64).add(BigInteger.ONE);
         ObjectNode share = given("unused").put("address", ADA).put("with", ADA).put("sharing", "read");
