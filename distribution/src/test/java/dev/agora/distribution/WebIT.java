@@ -68,7 +68,9 @@ class WebIT {
                 findsByKeyboard(page);
                 followsAnAccountWhileAnAppPasswordIsTyped(page, cluster.node(2));
                 refusesAStaleForm(page, cluster);
+                movesAnAlias(page, node);
                 keepsTypingWhenARowComesIn(page, cluster);
+                offersNoWayToShutOneselfOut(page);
 
                 switchesTheCoordinator(page, cluster, broker);
                 showsAnothersRollBack(page, cluster.node(2));
@@ -79,7 +81,7 @@ class WebIT {
                 showsAViewerAllUntilTheSessionEnds(page, node);
                 signsInWithoutAMajority(page, cluster, proxy);
                 admitsThatItsNodeIsFrozen(page, node);
-                assertThat(page.faults()).allMatch(fault -> fault.contains("status of 401"));
+                assertThat(page.faults()).allMatch(fault -> fault.matches(".*status of 40[13].*"));
                 assertThat(proxy.strays()).isEmpty();
             }
         }
@@ -114,6 +116,17 @@ class WebIT {
         page.press("Switch all nodes");
         page.awaitText("All nodes use it.");
         removesAStoredSecret(page, broker);
+        keepsWhatWasTypedOverAnothersSwitch(page, cluster.node(2), broker);
+    }
+
+    /** The form has an address that leads nowhere. The other one's must not take its place unseen. */
+    private static void keepsWhatWasTypedOverAnothersSwitch(WebPage page, NodeProcess other, BrokerProcess broker)
+            throws IOException {
+        other.run("coordinator", "set", "--type", "Nats", "--field=addresses=localhost:" + broker.port());
+        page.press("Switch all nodes");
+        page.awaitText("Somebody else has changed the coordinator meanwhile");
+
+        assertThat(page.values()).contains("localhost:1,");
     }
 
     private static void showsAnothersRollBack(WebPage page, NodeProcess node) throws IOException {
@@ -139,7 +152,7 @@ class WebIT {
         page.go("Certificates");
         page.fill("Private key", "half-pasted");
         page.forgetSession();
-        page.await(".door");
+        page.await(".door input:focus");
         page.fill("Address", ProcessCluster.ADDRESS);
         page.fill("Password", ProcessCluster.PASSWORD);
         page.press("Sign in");
@@ -177,6 +190,14 @@ class WebIT {
         page.awaitText(script);
         assertThat(page.has("main :is(img, script, form.line, td button)")).isFalse();
 
+        node.ask("x:Account/setRole", viewer.deepCopy().put("role", "none"));
+        page.await(".door :text('a mail account without a role')");
+        node.ask("x:Account/setRole", viewer.deepCopy().put("role", "viewer"));
+        page.fill("Address", OTHER);
+        page.fill("Password", ProcessCluster.PASSWORD);
+        page.press("Sign in");
+        page.awaitText(script);
+
         node.ask("x:Account/setPassword", viewer.put("password", "another good password"));
         page.awaitText("the session is over: sign in again");
     }
@@ -190,8 +211,10 @@ class WebIT {
         page.go("Accounts");
         page.awaitText("What it shows may be old.");
         page.await("td:has-text('" + OTHER + "')");
-        page.go("Audit");
-        page.awaitText("What it shows may be old.");
+        for (String name : List.of("Audit", "Blocked addresses")) {
+            page.go(name);
+            page.awaitText("What it shows may be old.");
+        }
     }
 
     private static void admitsThatItsNodeIsFrozen(WebPage page, NodeProcess node) throws IOException {
@@ -262,7 +285,7 @@ class WebIT {
 
         page.press("Block");
         page.await("tbody tr:only-child:has-text('by an administrator')");
-        page.press("Admit");
+        page.press("Admit 2001:db8::7");
         page.awaitText("is admitted again.");
     }
 
@@ -337,7 +360,7 @@ class WebIT {
 
     /** The page has heard of the other change before the form is sent, and still sends the state in which typing began. */
     private static void refusesAStaleForm(WebPage page, ProcessCluster cluster) throws AdminException {
-        page.fill("Quota in GB", "5");
+        page.fill("Quota in GiB", "5");
         cluster.node(2)
                 .ask(
                         "x:Account/setQuota",
@@ -349,12 +372,31 @@ class WebIT {
         page.press("Set");
         page.awaitText("Somebody else has changed the account " + OTHER + " meanwhile");
 
-        page.fill("Quota in GB", "5");
+        page.fill("Quota in GiB", "5");
         page.submitTwice();
-        page.awaitText("4.7 GiB");
+        page.awaitText("5.0 GiB");
         assertThat(page.has(".notice.bad")).as("the second call is refused").isFalse();
         // The form is reset after each change, and an empty field meant "no quota".
         page.await("input[name=quota][value='5']:valid");
+    }
+
+    private static void movesAnAlias(WebPage page, NodeProcess node) throws IOException {
+        node.run("account", "alias", ProcessCluster.ADDRESS, "info@agora.example");
+        page.fill("Another address", "Info@agora.example");
+        page.key("Enter");
+        page.awaitText("info@agora.example is an alias of " + ProcessCluster.ADDRESS);
+
+        page.press("Move it here");
+
+        page.awaitText("Mail for info@agora.example comes here now.");
+        page.await("[aria-label='Take away info@agora.example']");
+        page.await(".notice button:focus");
+    }
+
+    private static void offersNoWayToShutOneselfOut(WebPage page) {
+        page.press("Change " + ProcessCluster.ADDRESS);
+        page.awaitText("This is your own account.");
+        assertThat(page.has(".tools :is([aria-pressed], .danger)")).isFalse();
     }
 
     private static void keepsTypingWhenARowComesIn(WebPage page, ProcessCluster cluster) throws AdminException {

@@ -1,17 +1,33 @@
 // Who has mail here, and what each may do.
 import { html, nothing } from './lit-html.js';
 import { repeat } from './directives/repeat.js';
-import { callAll } from './api.js';
+import { Stale, callAll } from './api.js';
 import { Pager } from './pager.js';
 import { capital, moment, plural, size } from './words.js';
 
-const GB = 1_000_000_000;
+const GIB = 2 ** 30;
 const pager = new Pager();
 
 let open; // The address whose row is open.
 let isSought = false; // Whether a link named the open account, which may stand on a later page.
 let shown; // The app password or token that was just made; forgotten when its row closes.
 let basis; // The open account as it was when typing began: the forms keep showing it, and send its state.
+let newest; // The open account as it was told last.
+let taken; // An alias that could not be added, and the account that has it.
+
+/** The alias as it is stored, and its account; none when no account has it as an alias. */
+async function holder(typed) {
+  const [found] = await callAll(['x:Account/get', { text: typed, local: true }]).catch(failed => [failed]); // The refusal is shown already.
+  return (found.list ?? []).flatMap(({ address, aliases }) => aliases.map(alias => ({ alias, from: address }))).find(({ alias }) => alias === typed.toLowerCase());
+}
+
+const isEdited = () => [...document.querySelectorAll('.tools > form input')].some(input => input.value !== input.defaultValue);
+
+function closeEditor() {
+  shown = undefined;
+  basis = undefined;
+  taken = undefined;
+}
 
 /** The app passwords of the open account, and the forms that make one or a token. */
 function keys(address, passwords, { act, mayChange }) {
@@ -44,13 +60,27 @@ function keys(address, passwords, { act, mayChange }) {
 }
 
 function editor(account, passwords, context) {
-  const { act, draw } = context;
+  const { act, draw, self } = context;
   const { address, state } = account;
   const send = async (method, args, done, form) => {
-    await act(`x:Account/${method}`, { address, ifInState: state, ...args }, () => done, form);
-    basis = undefined;
+    taken = undefined;
+    const error = await act(`x:Account/${method}`, { address, ifInState: state, ...args }, ({ warning }) => (warning ? `${done} But ${warning}.` : done), form);
+    if (!error || error instanceof Stale) basis = isEdited() ? newest : undefined;
+    draw();
+    return error;
+  };
+  const addAlias = async event => {
+    event.preventDefault();
+    const alias = event.target.elements.alias.value.trim();
+    const error = await send('setAlias', { alias, present: true }, 'The alias is there.', event.target);
+    if (!error || error instanceof Stale) return;
+    const other = await holder(alias);
+    if (open === address && other?.from !== address) taken = other;
     draw();
   };
+  // Mail would bounce between taking it away there and adding it here.
+  const move = ({ alias, from }) => html`<div class="row">${alias} is an alias of ${from}.
+    <button @click=${() => send('setAlias', { alias, from, present: true }, `Mail for ${alias} comes here now.`, document.querySelector('form.alias'))}>Move it here</button></div>`;
   const on = (method, read, done) => event => {
     event.preventDefault();
     send(method, read(event.target.elements), done, event.target);
@@ -62,18 +92,20 @@ function editor(account, passwords, context) {
   return html`
     <form class="line" @submit=${on('setPassword', form => ({ password: form.password.value }), 'The password is changed; its sessions ended. App passwords stay.')}>
       <label>New password<input type="password" name="password" autocomplete="new-password" required minlength="8"></label><button>Change</button></form>
-    <form class="line" @submit=${on('setQuota', form => ({ octets: Math.round(Number(form.quota.value) * GB) }), 'The quota is set.')}>
-      <label>Quota in GB, 0 for none<input class="short" name="quota" type="number" min="0" step="any" required value=${account.quota / GB}></label><button>Set</button></form>
-    <form class="line" @submit=${on('setAlias', form => ({ alias: form.alias.value.trim(), present: true }), 'The alias is there.')}>
+    <form class="line" @submit=${on('setQuota', form => ({ octets: Math.round(Number(form.quota.value) * GIB) }), 'The quota is set.')}>
+      <label>Quota in GiB, 0 for none<input class="short" name="quota" type="number" min="0" step="any" required value=${Number((account.quota / GIB).toPrecision(6))}></label><button>Set</button></form>
+    <form class="line alias" @submit=${addAlias}>
       <label>Another address<input inputmode="email" autocapitalize="none" spellcheck="false" name="alias" required></label><button>Add</button></form>
-    ${repeat(account.aliases, alias => alias, alias => html`<div class="row">${alias}<button @click=${() => send('setAlias', { alias, present: false }, `${alias} is gone.`)}>Take away</button></div>`)}
-    <div class="row"><span>May</span>${[['none', 'read mail'], ['viewer', 'see this interface'], ['admin', 'change everything']].map(([role, words]) => html`
+    ${taken ? move(taken) : nothing}
+    ${repeat(account.aliases, alias => alias, alias => html`<div class="row">${alias}<button aria-label="Take away ${alias}" @click=${() => send('setAlias', { alias, present: false }, `${alias} is gone.`)}>Take away</button></div>`)}
+    ${address === self ? html`<p class="soft">This is your own account. Another administrator, or the command line, can take its role away, disable it or delete it.</p>` : html`
+    <div class="row"><span>May</span>${[['none', 'only use mail'], ['viewer', 'see this interface'], ['admin', 'change everything']].map(([role, words]) => html`
       <button aria-pressed=${account.role === role} @click=${() => send('setRole', { role }, 'The role is set.')}>${words}</button>`)}</div>
     <div class="row"><button @click=${() => send(account.disabled ? 'enable' : 'disable', {}, account.disabled ? `${address} may log in again.` : `${address} may not log in; mail still comes.`)}>
-      ${account.disabled ? 'Let it log in again' : 'Do not let it log in'}</button></div>
+      ${account.disabled ? 'Let it log in again' : 'Do not let it log in'}</button></div>`}
     ${keys(address, passwords, context)}
-    <form class="line" @submit=${remove}><label>Delete it with all its mail: type the address<input name="sure" autocomplete="off" required pattern=${address.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&')}></label>
-      <button class="danger">Delete for good</button></form>`;
+    ${address === self ? nothing : html`<form class="line" @submit=${remove}><label>Delete it with all its mail: type the address<input name="sure" autocomplete="off" required pattern=${address.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&')}></label>
+      <button class="danger">Delete for good</button></form>`}`;
 }
 
 export default {
@@ -94,22 +126,20 @@ export default {
     isSought = true;
     pager.begin();
   },
-  leave() {
-    shown = undefined;
-    basis = undefined;
-  },
+  leave: closeEditor,
   view([accounts, passwords], context) {
     const { act, draw, refresh, mayChange } = context;
+    newest = accounts.list.find(account => account.address === open);
     const add = event => {
       event.preventDefault();
       const { address, password } = event.target.elements;
       const name = address.value.trim();
       act('x:Account/add', { address: name, password: password.value }, () => `${name} is there.`, event.target);
     };
+    const opening = mayChange ? 'Change' : 'App passwords';
     const toggle = address => {
       open = open === address ? undefined : address;
-      shown = undefined;
-      basis = undefined;
+      closeEditor();
       draw();
       refresh();
     };
@@ -124,10 +154,10 @@ export default {
       <div class="wide"><table class="stacked">
         <thead><tr><th>Address</th><th>May</th><th class="num">Mail</th><th class="num">Quota</th><th>Also</th><th></th></tr></thead>
         <tbody>${repeat(accounts.list, account => account.address, account => html`<tr>
-          <td class="whole">${account.address}</td><td data-name="May"><div>${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'read mail', viewer: 'see this interface', admin: 'administer' }[account.role]}
+          <td class="whole">${account.address}</td><td data-name="May"><div>${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'only use mail', viewer: 'see this interface', admin: 'administer' }[account.role]}
             ${account.shares?.map(({ address, sharing }) => html`<br><small>${sharing === 'READ' ? 'read' : 'read and change'} ${address}</small>`)}</div></td>
           <td class="num" data-name="Mail">${size(account.octets)}</td><td class="num" data-name="Quota">${account.quota === 0 ? 'none' : size(account.quota)}</td><td data-name=${account.aliases.length === 0 ? nothing : 'Also'}>${account.aliases.join(', ')}</td>
-          <td class="do"><button id="thing-${encodeURIComponent(account.address)}" aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>${mayChange ? 'Change' : 'App passwords'}</button></td></tr>
+          <td class="do"><button id="thing-${encodeURIComponent(account.address)}" aria-label="${opening} ${account.address}" aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>${opening}</button></td></tr>
           ${open === account.address ? html`<tr class="open"><td class="whole" colspan="6"><div class="tools" @input=${({ target }) => { if (!target.closest('.keys')) basis ??= account; }}>
             ${mayChange ? editor(basis ?? account, passwords.get(open), context) : keys(open, passwords.get(open), context)}</div></td></tr>` : nothing}`)}</tbody>
       </table></div>

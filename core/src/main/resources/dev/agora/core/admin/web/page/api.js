@@ -4,6 +4,9 @@ import { capital } from './words.js';
 /** Nobody is signed in, or no longer. */
 export class SignedOut extends Error {}
 
+/** Whoever is signed in may not do this. */
+export class Forbidden extends Error {}
+
 /** No answer came, or it does not say whether a change was made. */
 export class Unknown extends Error {}
 
@@ -30,6 +33,7 @@ async function ask(path, method, body, signal) {
     throw new Unknown(SILENT);
   }
   if (response.status === 401) throw new SignedOut(answer.detail);
+  if (response.status === 403 && answer.detail) throw new Forbidden(answer.detail);
   // A refusal of the node has a detail. JSON without one is from a proxy, which does not know what the node has done.
   if (!response.ok) throw answer.detail ? new Error(answer.detail) : new Unknown(SILENT);
   return answer;

@@ -1,6 +1,6 @@
 // The frame of all pages: who is signed in, which page is open, and its data, asked for again and again while somebody looks.
 import { html, nothing, render } from './lit-html.js';
-import { SILENT, SignedOut, session, signIn, signOut, write } from './api.js';
+import { Forbidden, SILENT, SignedOut, session, signIn, signOut, write } from './api.js';
 import { find, finder } from './finder.js';
 import { moment } from './words.js';
 import overview from './overview.js';
@@ -28,6 +28,7 @@ let outcome; // What the last act came to: its text, and its tone, good or bad; 
 let round = 0; // Grows with each page that is opened and each time it asks: answers to earlier questions are dropped.
 let timer;
 let forgetting; // The timer that drops a locked page.
+let wasDoor = false; // Whether the form that signs in was drawn last.
 let sought; // What gets the focus once the page has its data: the thing that the hash names, or the heading.
 
 const underWay = new Set(); // Forms and other calls that wait for their answer.
@@ -45,6 +46,9 @@ function reset(form, sent) {
 const context = {
   draw,
   refresh,
+  get self() {
+    return who.name;
+  },
   get mayChange() {
     return who.role === 'admin';
   },
@@ -67,6 +71,8 @@ const context = {
     }
     underWay.delete(call);
     await refresh();
+    // The button that was pressed may be gone with its row.
+    if (document.activeElement === document.body) document.querySelector('.notice button')?.focus({ preventScroll: true });
     return error;
   },
 };
@@ -80,8 +86,9 @@ function forget() {
   draw();
 }
 
+/** A page that may not even be read any more is locked, as when its session has ended. */
 function fail(error) {
-  if (error instanceof SignedOut && !isLocked) {
+  if ((error instanceof SignedOut || error instanceof Forbidden) && !isLocked) {
     isLocked = true;
     forgetting = setTimeout(forget, LOCKED_MILLIS);
     document.querySelector('dialog')?.close();
@@ -207,7 +214,7 @@ function door() {
   };
   return html`<main class="door"><form @submit=${submit}>
     <h1>Agora</h1>
-    <label>Address<input name="name" inputmode="email" autocapitalize="none" spellcheck="false" autocomplete="username" required autofocus></label>
+    <label>Address<input name="name" inputmode="email" autocapitalize="none" spellcheck="false" autocomplete="username" required></label>
     <label>Password<input name="password" type="password" autocomplete="current-password" required></label>
     <button class="go">Sign in</button>
     <p class="said" role="alert">${problem === SILENT ? 'This node does not answer. Try again; the other nodes have this page too.' : problem}</p>
@@ -217,6 +224,8 @@ function door() {
 
 function draw() {
   render(html`${isIn() ? nothing : door()}<div class="frame" ?hidden=${!isIn()}>${who ? frame() : nothing}</div>`, document.body);
+  if (!isIn() && !wasDoor) document.querySelector('.door input').focus();
+  wasDoor = !isIn();
   if (isIn() && data && sought !== undefined) {
     const target = document.getElementById(`thing-${sought}`) ?? document.querySelector('h1');
     sought = undefined;

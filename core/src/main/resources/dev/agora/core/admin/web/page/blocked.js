@@ -36,7 +36,7 @@ export default {
   every: 3000,
   async load() {
     const asked = pager.args;
-    const [blocks, ...others] = await callAll(['x:BlockedAddress/get', asked], ['x:Setting/get'], ['x:Failure/get']);
+    const [blocks, ...others] = await callAll(['x:BlockedAddress/get', asked], ['x:Setting/get'], ['x:Failure/get'], ['x:Cluster/get']); // The frame reads the status.
     return [Object.assign(blocks, { asked }), ...others];
   },
   leave() {
@@ -58,7 +58,7 @@ export default {
       }
     };
     const lift = ({ address, state }) => act('x:BlockedAddress/unblock', { address, ifInState: state }, ({ stored, warnings }) =>
-      (warnings.length === 0 ? `${address} is admitted again${stored ? '.' : ` ${UNSTORED}`}` : `The block is lifted, but ${warnings[0]}.`));
+      (warnings.length === 0 ? `${address} is admitted again${stored ? '.' : ` ${UNSTORED}`}` : `The block is lifted${stored ? '.' : ` ${UNSTORED}`} But ${warnings[0]}.`));
     return html`<h1>${total === 0 ? 'No address is blocked' : `${capital(plural(total, 'address is', 'addresses are'))} blocked`}</h1>
       <p class="lead">Every node refuses them at once, whichever node they troubled. Who guesses passwords is blocked by itself.</p>
       ${mayChange ? html`<form class="line" @submit=${block} @input=${() => { basis ??= blocks; }}>
@@ -70,8 +70,8 @@ export default {
       ${total === 0 ? nothing : pager.search('Find an address or a reason', refresh)}
       ${list.length === 0 ? nothing : html`<div class="wide"><table class="stacked">
         <thead><tr><th>Address</th><th>Until</th><th>Why</th><th></th></tr></thead>
-        <tbody>${repeat(list, row => row.address, row => html`<tr><td><code>${row.address}</code></td><td data-name="Until">${row.until === null ? 'it is lifted' : moment(row.until)}</td><td data-name="Why">${row.reason}</td>
-          <td class="do">${mayChange ? html`<button @click=${() => lift(row)}>Admit</button>` : nothing}</td></tr>`)}</tbody>
+        <tbody>${repeat(list, row => row.address, row => html`<tr><td><code>${row.address}</code>${row.stored ? nothing : html` <b class="warn">not stored yet</b>`}</td><td data-name="Until">${row.until === null ? 'it is lifted' : moment(row.until)}</td><td data-name="Why">${row.reason}</td>
+          <td class="do">${mayChange ? html`<button aria-label="Admit ${row.address}" @click=${() => lift(row)}>Admit</button>` : nothing}</td></tr>`)}</tbody>
       </table></div>`}
       ${pager.foot(blocks, refresh)}
       ${failures(failed)}

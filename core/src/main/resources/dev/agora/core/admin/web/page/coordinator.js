@@ -1,6 +1,6 @@
 // Settings › Cluster › Coordinator: what carries events between the nodes, tried and changed while the cluster runs.
 import { html, nothing } from './lit-html.js';
-import { Unknown, call, callAll, write } from './api.js';
+import { Stale, Unknown, call, callAll, write } from './api.js';
 import { capital, count, nodeNames, number } from './words.js';
 
 const KINDS = {
@@ -21,6 +21,7 @@ let chosen; // The type that the form shows in place of the one in use.
 let said = nothing; // What came of the last trial or switch.
 let progress; // How far the nodes are while a switch is under way.
 let basis; // The coordinator as it was when editing began: the form keeps showing it, and sends its state.
+let newest; // The coordinator as it was told last.
 
 const place = type => (ORDER.indexOf(type) < 0 ? ORDER.length : ORDER.indexOf(type));
 const words = key => capital(key.replace(/[A-Z]/g, letter => ` ${letter.toLowerCase()}`).replace(/\b(tls|url|urls|id|ca)\b/gi, word => word.toUpperCase()));
@@ -117,9 +118,11 @@ async function change(form, type, fields, before, { draw, refresh }) {
   }, 500);
   let outcome;
   let isInUse = false;
+  let isOvertaken = false; // Whether the answer has said why the state is another one now.
   try {
     const result = await write('x:Coordinator/set', { ...given(form, type, fields), ifInState: before.state });
     isInUse = result.outcome !== 'rolled back';
+    isOvertaken = !isInUse;
     if (isInUse) emptySecrets(form, type);
     outcome = {
       switched: html`<b>Done.</b> All nodes use it.`,
@@ -127,6 +130,7 @@ async function change(form, type, fields, before, { draw, refresh }) {
       'rolled back': html`<b class="bad">Rolled back;</b> everything is as before. ${refusals(result.reasons)}`,
     }[result.outcome];
   } catch (refused) {
+    isOvertaken = refused instanceof Stale;
     outcome = html`<b class="bad">${refused instanceof Unknown ? 'Outcome unknown' : 'Not switched'}.</b> ${refused.message}`;
   } finally {
     clearInterval(watch);
@@ -134,8 +138,12 @@ async function change(form, type, fields, before, { draw, refresh }) {
   }
   await refresh();
   said = outcome;
-  if (isInUse) chosen = undefined;
-  basis = undefined;
+  if (isInUse) {
+    chosen = undefined;
+    basis = undefined;
+  } else if (basis && isOvertaken) {
+    basis = { ...basis, state: newest.state, epoch: newest.epoch }; // Its type and fields would overwrite what was typed.
+  }
   draw();
 }
 
@@ -162,6 +170,7 @@ export default {
   },
   view([types, latest, status], context) {
     const { draw, mayChange } = context;
+    newest = latest;
     const now = basis ?? latest;
     const names = nodeNames(status.members);
     const usable = types.list.filter(type => type.type).toSorted((one, other) => place(one.type) - place(other.type));
