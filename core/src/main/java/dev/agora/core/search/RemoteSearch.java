@@ -18,16 +18,11 @@ import java.util.Optional;
 public final class RemoteSearch implements WordSearch {
     private static final String METHOD = "search-find";
 
-    /** What the index itself may take for a question about a million messages. */
-    private static final Duration QUESTION = Duration.ofSeconds(2);
-
     private final RemoteStore store;
-    private final Duration patience;
 
-    /** Asks whoever serves {@code store}, who may be silent for {@code patience} beyond the time that a search is given. */
-    public RemoteSearch(RemoteStore store, Duration patience) {
+    /** Asks whoever serves {@code store}. */
+    public RemoteSearch(RemoteStore store) {
         this.store = store;
-        this.patience = patience;
     }
 
     /** Lets nodes without a replica search by {@code search}, which follows {@code store}. */
@@ -110,10 +105,7 @@ public final class RemoteSearch implements WordSearch {
                 .setLeast(store.appliedIndex())
                 .build();
         try {
-            return FindAnswer.parseFrom(store.ask(
-                    METHOD,
-                    request.toByteArray(),
-                    timeout.multipliedBy(2).plus(QUESTION).plus(patience)));
+            return FindAnswer.parseFrom(store.ask(METHOD, request.toByteArray()));
         } catch (IOException garbage) {
             throw unreadable(garbage);
         }

@@ -42,10 +42,8 @@ import org.slf4j.LoggerFactory;
  * @param raft the way to other nodes
  * @param remote the same rows on a front end
  * @param erasure takes deleted mail off the disk of a replica
- * @param timeout how long another node may be silent
  */
-public record ServedRows(
-        Store store, RaftNode raft, Optional<RemoteStore> remote, Optional<Erasure> erasure, Duration timeout) {
+public record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remote, Optional<Erasure> erasure) {
     private static final Logger log = LoggerFactory.getLogger(ServedRows.class);
 
     /** Reads from {@code own} on a replica, and from other nodes on a front end. */
@@ -63,7 +61,7 @@ public record ServedRows(
                             new Erasure.Settings(config.eraseInterval(), config.minFreeBytes()),
                             own,
                             DiskGauge.of(folder)));
-            return new ServedRows(own, raft, Optional.empty(), Optional.of(erasure), timeout);
+            return new ServedRows(own, raft, Optional.empty(), Optional.of(erasure));
         }
         if (own.lastApplied().index() > 0) {
             adviseOnceJoined(config.dataPath(), raft);
@@ -76,7 +74,7 @@ public record ServedRows(
                         timeout,
                         sources.ticker(),
                         sources.random().nextLong()));
-        return new ServedRows(remote, raft, Optional.of(remote), Optional.empty(), timeout);
+        return new ServedRows(remote, raft, Optional.of(remote), Optional.empty());
     }
 
     /** Until its cluster serves the front end, nothing shows that the others have this mail. */
@@ -98,6 +96,11 @@ public record ServedRows(
             @Override
             public Optional<NodeId> node() {
                 return serving.node();
+            }
+
+            @Override
+            public boolean answers(NodeId replica) {
+                return serving.answers(replica);
             }
 
             @Override
@@ -126,7 +129,7 @@ public record ServedRows(
             WallClock clock,
             BooleanSupplier isShortOfSpace) {
         if (remote.isPresent()) {
-            return new RemoteSearch(remote.get(), timeout);
+            return new RemoteSearch(remote.get());
         }
         MailSearch search =
                 closing.add("search", new MailSearch(config.dataPath().resolve(DataDirectory.SEARCH), store, source));

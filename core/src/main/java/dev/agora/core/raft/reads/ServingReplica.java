@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -42,7 +43,7 @@ public final class ServingReplica {
 
     private static final int SMOOTHING = 4;
 
-    /** A leader that has left so many questions in a row unanswered is out of reach. */
+    /** A replica that has left so many questions in a row unanswered is out of reach. */
     private static final int MISSES_OF_SILENCE = 4;
 
     private final NodeRpc rpc;
@@ -50,8 +51,8 @@ public final class ServingReplica {
     private final Ticker ticker;
     private final Duration timeout;
     private final Map<NodeId, Heard> heard = new HashMap<>();
-    /** The questions in a row that a replica has left unanswered. */
-    private final Map<NodeId, Integer> misses = new HashMap<>();
+    /** The questions in a row that a replica has left unanswered; written by the lane, read by all. */
+    private final Map<NodeId, Integer> misses = new ConcurrentHashMap<>();
 
     private int looks;
     private int ownFormat;
@@ -127,6 +128,11 @@ public final class ServingReplica {
         return Optional.ofNullable(chosen).map(Heard::cluster);
     }
 
+    /** Whether a replica may serve, and has answered one of the last questions. */
+    public boolean answers(NodeId replica) {
+        return misses.getOrDefault(replica, MISSES_OF_SILENCE) < MISSES_OF_SILENCE;
+    }
+
     /** Says that a replica did not answer: another one serves until it does. */
     public void failed(NodeId replica) {
         lane.execute(() -> {
@@ -169,7 +175,7 @@ public final class ServingReplica {
                                 .collect(Collectors.toSet())));
     }
 
-    /** Asks the replica that serves, and all in sight when it is their turn, or when the way to a leader is in doubt; the answers come later. */
+    /** Asks the replica that serves and those that missed a question, and all in sight when it is their turn, or when none serves or knows a leader; the answers come later. */
     public void look(MembershipView view) {
         lane.requireOwner();
         ownFormat = view.self().metadata().formatVersion();
@@ -179,16 +185,21 @@ public final class ServingReplica {
         choose();
         boolean isOthersTurn = looks++ % LOOKS_BETWEEN_ALL == 0;
         Heard serving = chosen;
-        for (NodeId replica : isOthersTurn || serving == null || serving.isLeaderless() || missesOfLeader(serving) > 0
-                ? replicas
-                : List.of(serving.node)) {
-            long asked = ticker.nanos();
-            rpc.callForRecord(replica, GROUP, new byte[0], GroupAnswer.parser(), timeout)
-                    .whenComplete((group, _) -> {
-                        long nanos = ticker.nanos() - asked;
-                        lane.execute(() -> hear(replica, group, nanos));
-                    });
+        for (NodeId replica : replicas) {
+            boolean isMissed = misses.getOrDefault(replica, 0) > 0;
+            if (isOthersTurn || isMissed || serving == null || serving.isLeaderless() || serving.node.equals(replica)) {
+                ask(replica);
+            }
         }
+    }
+
+    private void ask(NodeId replica) {
+        long asked = ticker.nanos();
+        rpc.callForRecord(replica, GROUP, new byte[0], GroupAnswer.parser(), timeout)
+                .whenComplete((group, _) -> {
+                    long nanos = ticker.nanos() - asked;
+                    lane.execute(() -> hear(replica, group, nanos));
+                });
     }
 
     /**
@@ -278,13 +289,11 @@ public final class ServingReplica {
         chosen = best;
         if (best != null) {
             last = best;
-            isLeaderSilent = missesOfLeader(best) >= MISSES_OF_SILENCE;
+            // Writes and confirmed reads go to the leader itself, so it is not enough that the serving replica reaches
+            // it.
+            isLeaderSilent = !best.isLeaderless()
+                    && misses.getOrDefault(new NodeId(best.group.getLeader()), 0) >= MISSES_OF_SILENCE;
         }
-    }
-
-    /** Writes and confirmed reads go to the leader itself, so it is not enough that the serving replica reaches it. */
-    private int missesOfLeader(Heard serving) {
-        return serving.isLeaderless() ? 0 : misses.getOrDefault(new NodeId(serving.group.getLeader()), 0);
     }
 
     /** The best one; the present one stays while no other is much nearer, or knows a leader that it does not. */

@@ -5,6 +5,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
@@ -43,6 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class RemoteStore implements Store, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RemoteStore.class);
     private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration LONGEST_QUESTION = Duration.ofMinutes(2);
     private static final int MOST_ENDED = 64;
 
     private final Replicas replicas;
@@ -75,6 +77,9 @@ public final class RemoteStore implements Store, AutoCloseable {
         /** The node to ask now; empty when none is in reach. */
         Optional<NodeId> node();
 
+        /** Whether a replica still answers the questions that this node asks it all the time. */
+        boolean answers(NodeId replica);
+
         /** Says that a replica did not answer. */
         void failed(NodeId replica);
 
@@ -85,7 +90,7 @@ public final class RemoteStore implements Store, AutoCloseable {
     /**
      * Reads by {@code rpc}. Until a replica is first found, it has no rows.
      *
-     * @param timeout how long a replica may be silent; a read ends after ten times that
+     * @param timeout how long a replica may be silent; a read ends ten times that after its first failure
      * @param firstName a random number, so that reads have other names after a restart
      */
     public RemoteStore(Replicas replicas, NodeRpc rpc, Duration timeout, Ticker ticker, long firstName) {
@@ -119,15 +124,34 @@ public final class RemoteStore implements Store, AutoCloseable {
                 });
     }
 
-    /** Asks the replica that serves this node, and when that does not answer the next one. @throws StoreUnreachableException when none does */
-    public byte[] ask(String method, byte[] request, Duration limit) {
-        return onReplica(node -> call(node, method, request, limit));
+    /**
+     * Asks the replica that serves this node a question that may take it long, and the next one when that has fallen silent.
+     *
+     * @throws StoreUnreachableException when none answers
+     */
+    public byte[] ask(String method, byte[] request) {
+        return onReplica(node -> {
+            CompletableFuture<byte[]> answer =
+                    rpc.call(node, method, request, LONGEST_QUESTION).toCompletableFuture();
+            try {
+                while (!Deadline.endsWithin(timeout, answer)
+                        && !Thread.currentThread().isInterrupted()) {
+                    if (!replicas.answers(node)) {
+                        throw new ReplicaLostException("node " + node + " has fallen silent", null);
+                    }
+                }
+                return await(node, answer);
+            } finally {
+                answer.cancel(true); // Ends the work on the replica too.
+            }
+        });
     }
 
     private <T> T onReplica(Function<NodeId, T> task) {
         long deadline = ticker.nanos() + 10 * timeout.toNanos();
         String last = "none is in sight";
         Set<NodeId> refusing = new HashSet<>();
+        boolean hasTried = false;
         while (ticker.nanos() < deadline && !Thread.currentThread().isInterrupted()) {
             Optional<NodeId> node = replicas.node();
             if (node.isPresent()) {
@@ -144,6 +168,10 @@ public final class RemoteStore implements Store, AutoCloseable {
                 } catch (SnapshotExpiredException slow) {
                     last = "a read took too long between two of its calls";
                 }
+                if (!hasTried) { // A long first try must leave time for a second one.
+                    hasTried = true;
+                    deadline = ticker.nanos() + 10 * timeout.toNanos();
+                }
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }
@@ -151,8 +179,12 @@ public final class RemoteStore implements Store, AutoCloseable {
     }
 
     private byte[] call(NodeId node, String method, byte[] request, Duration limit) {
+        return await(node, rpc.call(node, method, request, limit).toCompletableFuture());
+    }
+
+    private static byte[] await(NodeId node, CompletableFuture<byte[]> answer) {
         try {
-            return rpc.call(node, method, request, limit).toCompletableFuture().get();
+            return answer.get();
         } catch (ExecutionException failed) {
             throw new ReplicaLostException("node " + node + ": " + failed.getCause(), failed.getCause());
         } catch (InterruptedException stopping) {
@@ -202,7 +234,8 @@ public final class RemoteStore implements Store, AutoCloseable {
                 .setPosition(position.value())
                 .setMillis((int) timeout.dividedBy(2).toMillis())
                 .build();
-        AwaitAnswer answer = AwaitAnswer.parseFrom(ask(ReadServer.AWAIT, request.toByteArray(), timeout));
+        byte[] reply = onReplica(node -> call(node, ReadServer.AWAIT, request.toByteArray(), timeout));
+        AwaitAnswer answer = AwaitAnswer.parseFrom(reply);
         if (answer.hasPlace()) {
             saw(Place.of(answer.getPlace()));
         }

@@ -110,6 +110,27 @@ class RemoteStoreTest {
         assertThat(addresses).hasSize(2);
     }
 
+    /** The first replica works for longer than a read is tried, and then freezes. */
+    @Test
+    void waitsForASlowQuestionUntilItsReplicaFallsSilent() {
+        reconnect(Duration.ofMillis(200));
+        CompletableFuture<byte[]> never = new CompletableFuture<>();
+        wire.of(new NodeId(1)).serve("find", (_, _) -> never.join());
+        wire.of(new NodeId(2)).serve("find", (_, _) -> new byte[] {2});
+        CompletableFuture<byte[]> answer =
+                CompletableFuture.supplyAsync(() -> remote.ask("find", new byte[0]), Thread::startVirtualThread);
+        try {
+            await().atMost(LONG).until(() -> choice.asked.get() > 10);
+            assertThat(choice.failed).isEmpty();
+
+            choice.silent.add(new NodeId(1));
+
+            assertThat(answer).succeedsWithin(LONG).isEqualTo(new byte[] {2});
+        } finally {
+            never.complete(new byte[0]);
+        }
+    }
+
     @Test
     void givesTheSearchIndexTimeThoughNobodyWaitsForNewMail() {
         reconnect(ROOMY);
@@ -118,7 +139,7 @@ class RemoteStoreTest {
         wire.eachKibibyte = Duration.ofMillis(100);
         Words kibibyte = new Words(Words.Field.TEXT, "r".repeat(1024));
 
-        assertThatCode(() -> new RemoteSearch(remote, Duration.ofMillis(1)).holding(ADA, kibibyte, Duration.ZERO))
+        assertThatCode(() -> new RemoteSearch(remote).holding(ADA, kibibyte, Duration.ZERO))
                 .doesNotThrowAnyException();
     }
 
@@ -131,7 +152,7 @@ class RemoteStoreTest {
         }
         bePatient();
 
-        assertThatThrownBy(() -> remote.ask("find", new byte[0], LONG))
+        assertThatThrownBy(() -> remote.ask("find", new byte[0]))
                 .isInstanceOf(StoreUnreachableException.class)
                 .hasMessageContaining("the index is damaged");
         assertThat(choice.failed).hasSize(2);
@@ -416,6 +437,8 @@ class RemoteStoreTest {
     /** Takes the other one of two when one fails. */
     private static final class Choice implements RemoteStore.Replicas {
         private final List<NodeId> failed = new CopyOnWriteArrayList<>();
+        private final List<NodeId> silent = new CopyOnWriteArrayList<>();
+        private final AtomicInteger asked = new AtomicInteger();
         private volatile @Nullable NodeId now = new NodeId(1);
         private volatile OptionalLong committed = OptionalLong.empty();
 
@@ -427,6 +450,12 @@ class RemoteStoreTest {
         @Override
         public Optional<NodeId> node() {
             return Optional.ofNullable(now);
+        }
+
+        @Override
+        public boolean answers(NodeId replica) {
+            asked.incrementAndGet();
+            return !silent.contains(replica);
         }
 
         @Override

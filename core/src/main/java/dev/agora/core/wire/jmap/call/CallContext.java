@@ -176,7 +176,16 @@ public final class CallContext {
 
     /** Reads an account as of one moment. @throws MethodError when it is gone */
     public <T> T read(AccountId account, Function<AccountView, T> read) {
-        return mail.read(account, read).orElseThrow(() -> new MethodError("accountNotFound", "the account is gone"));
+        long heldBefore = held;
+        long usedBefore = workspace.used();
+        return mail.read(account, view -> {
+                    if (held > heldBefore) { // A front end may run this again, on another replica.
+                        release(held - heldBefore);
+                    }
+                    workspace.release(workspace.used() - usedBefore);
+                    return read.apply(view);
+                })
+                .orElseThrow(() -> new MethodError("accountNotFound", "the account is gone"));
     }
 
     /** The message of an account that clients know by this id; empty when there is none. */
