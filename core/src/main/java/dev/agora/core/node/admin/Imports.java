@@ -189,9 +189,11 @@ final class Imports implements AutoCloseable {
     }
 
     private String run(DirectoryImport work, UnusedReplica replica, Optional<History> own) throws IOException {
-        String summary = work.run(replica, own);
-        resyncOthers.run();
-        return summary;
+        try {
+            return work.run(replica, own);
+        } finally {
+            resyncOthers.run(); // One that failed may have stored blocks too.
+        }
     }
 
     /** {@link MessageImport.Target#requireSpace}. */
@@ -252,6 +254,7 @@ final class Imports implements AutoCloseable {
         boolean wasUnfinished = store.read(MailReads::isRestoring);
         try {
             if (wasUnfinished) {
+                resyncOthers.run(); // As in restored.
                 note(_ -> Stream.empty());
             }
         } catch (IOException refused) {
