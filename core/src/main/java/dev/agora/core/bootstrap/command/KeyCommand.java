@@ -55,21 +55,38 @@ final class KeyCommand extends CommandGroup {
 
     private static String table(JsonNode keys) {
         TextTable table = new TextTable("KEY", "STATE", "NODES SEAL WITH IT", "HAVE IT", "LACK IT");
-        String note = "";
         for (JsonNode key : keys) {
-            String state = key.path("state").asText();
             table.row(
                     key.path("fingerprint").asText(),
-                    state,
+                    key.path("state").asText(),
                     nodes(key.path("sealing")),
                     nodes(key.path("having")),
                     nodes(key.path("lacking")));
-            if (state.equals("in use") && !key.path("configured").asBoolean()) {
-                note = "note: cluster.key in this node's settings is another key. Put this one there: without its data"
-                        + " directory the node could not join again\n";
-            }
         }
-        return table.text() + note;
+        return table.text() + note(keys);
+    }
+
+    /** The next step of a change that has not ended. */
+    private static String note(JsonNode keys) {
+        String configured = keys.valueStream()
+                .filter(key -> key.path("configured").asBoolean())
+                .map(key -> key.path("state").asText())
+                .findFirst()
+                .orElse("");
+        String settings = switch (configured) {
+            case "in use" -> "";
+            case "not in use yet" ->
+                "note: cluster.key in this node's settings is not in use yet: 'agora cluster key use' changes to it\n";
+            default ->
+                "note: cluster.key in this node's settings is not the key in use. Put that one there: without its data"
+                        + " directory the node could not join again\n";
+        };
+        boolean isOldAccepted =
+                keys.valueStream().anyMatch(key -> key.path("state").asText().equals("accepted"));
+        return settings
+                + (isOldAccepted
+                        ? "note: whoever has an earlier key is let in until 'agora cluster key remove'\n"
+                        : "");
     }
 
     @Command(
@@ -121,7 +138,7 @@ final class KeyCommand extends CommandGroup {
     @Command(
             name = "use",
             description =
-                    "Has all nodes seal with a key. Refused while a node lacks it. The exit code is 4 when a running node has not followed.")
+                    "Has all nodes seal with a key. Refused while a node lacks it, or no majority of the voters runs with it. The exit code is 4 when a running node has not followed.")
     int use(@Mixin NodeOptions node, @Mixin OnKey named) {
         return change(node, "x:ClusterKey/use", named, KeyCommand::used);
     }
@@ -129,7 +146,7 @@ final class KeyCommand extends CommandGroup {
     private static String used(JsonNode key) {
         return "key " + key.path("fingerprint").asText() + " is in use on " + nodes(key.path("sealing"))
                 + (key.path("unconfirmed").isEmpty()
-                        ? ". Put it into the settings of all nodes as cluster.key, then remove the old one\n"
+                        ? ". Remove the old one now, then put this one into the settings of all nodes as cluster.key\n"
                         : ", and not yet on " + nodes(key.path("unconfirmed"))
                                 + ". Look at 'agora cluster explain', and run this command again\n");
     }
@@ -144,7 +161,8 @@ final class KeyCommand extends CommandGroup {
     }
 
     private static int change(NodeOptions node, String method, OnKey named, Function<JsonNode, String> words) {
-        JsonNode result = node.call(method, named.arguments(), LIMIT, key -> words.apply(key) + notCutOff(key));
+        JsonNode result =
+                node.call(method, named.arguments(), LIMIT, key -> words.apply(key) + warning(key) + notCutOff(key));
         return result.path("unconfirmed").isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
     }
 
@@ -160,10 +178,17 @@ final class KeyCommand extends CommandGroup {
                 : "key " + fingerprint + " is removed here; these still have it: " + nodes(key.path("having")) + "\n";
     }
 
+    private static String warning(JsonNode key) {
+        return key.has("warning")
+                ? "warning: " + key.path("warning").asText()
+                        + ". Give the key to more of them, or see 'agora cluster recover'\n"
+                : "";
+    }
+
     private static String notCutOff(JsonNode key) {
         return key.path("notCutOff").isEmpty()
                 ? ""
-                : "warning: --except does not cut off these nodes, for they have the key in use: "
+                : "warning: these nodes are not cut off, for they have the key in use: "
                         + nodes(key.path("notCutOff"))
                         + ". To shut them out, change the key once more and do not give it to them\n";
     }

@@ -150,7 +150,7 @@ public final class Administration {
                 parts.writer::write,
                 parts.writer::catchUp,
                 replication.membership(),
-                () -> replication.raft().status().replicas(),
+                replication.raft()::status,
                 new KeyRemoval(
                         replication.secret().cluster().keychain(),
                         replication.raft().rpc())::unconfirmed,

@@ -19,6 +19,7 @@ import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.node.keys.KeyRemoval;
 import dev.agora.core.node.keys.StoreSecret;
+import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.Store;
@@ -41,6 +42,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -50,7 +52,7 @@ import java.util.stream.Stream;
  * @param secret what seals secrets in {@code store}, with the keys
  * @param writer changes the store
  * @param catchUp waits until {@code store} shows what the cluster has acknowledged; false when this node cannot learn that
- * @param replicas the nodes that the log counts, of which membership may not know all
+ * @param group names the replicas that the log counts, of which membership may not know all
  * @param removal see {@link KeyRemoval#unconfirmed}
  */
 record ClusterKeyAdmin(
@@ -59,7 +61,7 @@ record ClusterKeyAdmin(
         Function<Command, CommitOutcome<Applied>> writer,
         BooleanSupplier catchUp,
         Membership membership,
-        Supplier<List<NodeId>> replicas,
+        Supplier<LogStatus> group,
         UnaryOperator<List<NodeId>> removal,
         Ticker ticker) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -121,9 +123,16 @@ record ClusterKeyAdmin(
             except.add(Departure.node(node.asText()));
         }
         KeyFingerprint inUse = next.primary().fingerprint();
+        boolean isForced = arguments.path("force").asBoolean();
         // A node that is shut out must be able to give up a key that it never used, to make room for the present one.
-        if (next.keys().equals(before.keys()) && !arguments.path("force").asBoolean()) {
+        if (next.keys().equals(before.keys()) && !isForced) {
             refuseToCutOff(inUse, except);
+        }
+        Optional<String> minority = next.inUse() == before.inUse() ? Optional.empty() : minority(inUse);
+        if (minority.isPresent() && !isForced) {
+            throw new AdminException(
+                    "nothing was changed, for " + minority.get()
+                            + ". Give the key to more of them, or first take those out that you cut off by 'agora cluster remove'");
         }
         // A removal does not depend on the log, which the owner of the old key can disturb.
         boolean isStored = catchUp.getAsBoolean() && keepFormer(next.primary());
@@ -141,13 +150,31 @@ record ClusterKeyAdmin(
         List<NodeId> unconfirmed = isRemoval ? silent : late;
         ObjectNode row = row(key);
         unconfirmed.stream().map(NodeId::value).forEach(row.putArray("unconfirmed")::add);
-        ArrayNode stay = row.putArray("notCutOff");
-        // Also those that have left: an operator removes a stolen node first.
-        membership.view().members().stream()
-                .filter(member ->
-                        except.contains(member.id()) && keys(member).accepted().contains(inUse))
-                .forEach(member -> stay.add(member.id().value()));
+        minority.ifPresent(words -> row.put("warning", words));
+        notCutOff(inUse, except).forEach(row.putArray("notCutOff")::add);
         return row;
+    }
+
+    /** Those that keep their access against the operator's wish. A stolen node is removed first, and then nobody has to name it. */
+    private IntStream notCutOff(KeyFingerprint inUse, Set<NodeId> except) {
+        return membership.view().members().stream()
+                .filter(member -> except.contains(member.id()) || member.state() == MemberState.LEFT)
+                .filter(member -> keys(member).accepted().contains(inUse))
+                .mapToInt(member -> member.id().value());
+    }
+
+    /** Says that the cluster could elect no leader with that key; empty when it could. */
+    private Optional<String> minority(KeyFingerprint key) {
+        List<NodeId> voters = group.get().voters();
+        List<NodeId> having = membership.view().live().stream()
+                .filter(member ->
+                        voters.contains(member.id()) && keys(member).accepted().contains(key))
+                .map(Member::id)
+                .toList();
+        return 2 * having.size() > voters.size()
+                ? Optional.empty()
+                : Optional.of("only " + having + " of the voters " + voters + " run with the key " + key
+                        + ", which is no majority and can take no mail");
     }
 
     private void refuseToCutOff(KeyFingerprint inUse, Set<NodeId> except) throws AdminException {
@@ -176,7 +203,7 @@ record ClusterKeyAdmin(
 
     /** Nobody knows which keys these nodes have, so they count as lacking each. */
     private Stream<NodeId> unseen() {
-        return membership.view().unseen(replicas.get()).stream();
+        return membership.view().unseen(group.get().replicas()).stream();
     }
 
     private static <T> T checked(Supplier<T> step) throws AdminException {
@@ -200,7 +227,7 @@ record ClusterKeyAdmin(
 
     /** Returns the nodes that did not confirm. Each replica is called, whatever gossip says of it; a front end only if it has not left. */
     private List<NodeId> confirmRemoval(Set<NodeId> except, long end) {
-        List<NodeId> open = Stream.concat(members().map(Member::id), replicas.get().stream())
+        List<NodeId> open = Stream.concat(members().map(Member::id), group.get().replicas().stream())
                 .filter(node -> !node.equals(membership.view().self().id()) && !except.contains(node))
                 .distinct()
                 .sorted()

@@ -43,6 +43,27 @@ public record ClusterSecret(Keychain keychain, Optional<ClusterKey> configured) 
                         "removed cluster keys may open this node's key file until its next start: {}",
                         failed.toString());
             }
+        } else if (file.wasThere()) {
+            log.warn(
+                    "cluster.key {} is none of the keys that this node has had. If you only changed the settings, stored certificates and passwords cannot be"
+                            + " opened: put the former key back, and change it by 'agora cluster key'",
+                    configured.fingerprint());
+        }
+        warnOfUnfinishedChange(ring, configured);
+        return new ClusterSecret(new Keychain(ring, file), given);
+    }
+
+    private static void warnOfUnfinishedChange(KeyRing ring, ClusterKey configured) {
+        if (ring.keys().indexOf(configured) > ring.inUse()) {
+            log.warn(
+                    "cluster.key {} is not in use yet, and this node goes on with {}: run 'agora cluster key use'",
+                    configured.fingerprint(),
+                    ring.primary().fingerprint());
+        }
+        if (ring.accepted() < ring.inUse()) {
+            log.warn(
+                    "whoever has the earlier cluster key {} is still let in: run 'agora cluster key remove'",
+                    ring.keys().get(ring.inUse() - 1).fingerprint());
         }
         if (ring.keys().indexOf(configured) < ring.inUse()) {
             log.warn(
@@ -51,6 +72,5 @@ public record ClusterSecret(Keychain keychain, Optional<ClusterKey> configured) 
                     configured.fingerprint(),
                     ring.primary().fingerprint());
         }
-        return new ClusterSecret(new Keychain(ring, file), given);
     }
 }

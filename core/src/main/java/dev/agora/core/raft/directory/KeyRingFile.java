@@ -83,6 +83,11 @@ public final class KeyRingFile implements Keychain.Keeper {
         wasThere = true;
     }
 
+    /** Whether the file was read or written. */
+    public boolean wasThere() {
+        return wasThere;
+    }
+
     @Override
     public boolean hasLost() throws IOException {
         return wasThere && !DurableFiles.exists(file);

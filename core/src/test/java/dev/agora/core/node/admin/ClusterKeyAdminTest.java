@@ -27,6 +27,7 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.node.keys.ClusterSecret;
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.node.keys.StoreSecretTest;
+import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.Store;
@@ -68,6 +69,7 @@ class ClusterKeyAdminTest {
     private CommitOutcome<Applied> outcome =
             new CommitOutcome.Committed<>(new Applied(new OperationResult.Done(), new Position(0), 0));
 
+    private List<NodeId> voters = REPLICAS.subList(0, 1);
     private boolean isCaughtUp = true;
     private boolean isForced;
     private UnaryOperator<List<NodeId>> removal = _ -> List.of();
@@ -215,6 +217,28 @@ class ClusterKeyAdminTest {
     }
 
     @Test
+    void namesARemovedNodeThatHasTheNewKeyThoughNobodyExceptedIt() throws Exception {
+        ask("add", "key", SECRET);
+        say(2, MemberState.LEFT, ADDED);
+
+        assertThat(ask("use", "fingerprint", NEW_NAME, 3).path("notCutOff")).hasToString("[2]");
+    }
+
+    @Test
+    void cutsOffTheMajorityOnlyByForce() throws Exception {
+        voters = REPLICAS;
+        ask("add", "key", SECRET);
+        say(3, MemberState.STOPPED, ADDED);
+
+        assertThatThrownBy(() -> ask("use", "fingerprint", NEW_NAME, 2))
+                .hasMessageContaining("only [1] of the voters [1, 2, 3]");
+        assertThat(keychain.ring()).isEqualTo(ADDED);
+
+        isForced = true;
+        assertThat(ask("use", "fingerprint", NEW_NAME).path("warning").asText()).contains("no majority");
+    }
+
+    @Test
     void removesTheOldKeyAlsoWhileItsOwnerDisturbsTheLog() throws Exception {
         keychain.change(_ -> ADDED.use(NEW.fingerprint()));
         outcome = new CommitOutcome.Unknown<>("no leader");
@@ -315,7 +339,7 @@ class ClusterKeyAdminTest {
                 writer,
                 () -> isCaughtUp,
                 FakeMembership.of(this::view),
-                () -> REPLICAS,
+                () -> new LogStatus(Optional.empty(), LogStatus.Role.LEADER, Optional.empty(), 1, 1, voters, REPLICAS),
                 removal,
                 ticker);
         return Objects.requireNonNull(admin.handlers().get("x:ClusterKey/" + verb))
