@@ -34,11 +34,13 @@ final class RecoverCommand extends NodeCommand implements Runnable {
     }
 
     private static String table(JsonNode nodes) {
-        TextTable table = new TextTable("NODE", "STATE", "TERM", "INDEX", "ACCOUNTS MADE", "LAST CHANGE", "CLUSTER");
+        TextTable table = new TextTable(
+                "NODE", "STATE", "GENERATION", "TERM", "INDEX", "ACCOUNTS MADE", "LAST CHANGE", "CLUSTER");
         for (JsonNode node : nodes) {
             table.row(
                     node.path("node").asText(),
                     node.path("state").asText(),
+                    node.path("generation").asText(),
                     node.path("term").asText(),
                     node.path("index").asText(),
                     node.path("accounts").asText("unknown"),
@@ -46,7 +48,7 @@ final class RecoverCommand extends NodeCommand implements Runnable {
                     node.path("cluster").asText("none"));
         }
         return table.text()
-                + "\nThe highest INDEX of the highest TERM holds most; beside a node that leads alone, compare only INDEX."
+                + "\nThe highest GENERATION holds most, then the highest TERM, then the highest INDEX; beside a node that leads alone, compare only INDEX."
                 + " Choose by 'agora cluster recover --use NODE'.\n";
     }
 }

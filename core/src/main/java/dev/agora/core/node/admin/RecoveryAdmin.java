@@ -21,6 +21,7 @@ record RecoveryAdmin(Recovery recovery) {
                     .put("node", standing.founder().node().value())
                     .put("cluster", standing.cluster().map(ClusterId::toString).orElse(null))
                     .put("state", standing.stage().name().toLowerCase(Locale.ROOT))
+                    .put("generation", standing.generation())
                     .put("term", standing.last().term())
                     .put("index", standing.last().index());
             if (standing.contents() instanceof Standing.Counted counted) {

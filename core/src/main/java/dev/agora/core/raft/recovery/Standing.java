@@ -109,6 +109,11 @@ public record Standing(
         return ((epoch >>> NODE_BITS) + 1) << NODE_BITS | LONE | node.value();
     }
 
+    /** How often the cluster has gone on from one chosen replica. Terms and indexes of two generations cannot be compared. */
+    public long generation() {
+        return epoch >>> GENERATION_SHIFT;
+    }
+
     /** Whose it is and what it holds, for an operator who has to choose. */
     public String inWords() {
         return "cluster " + cluster.map(ClusterId::toString).orElse("none") + " of node " + founder.node() + " with "
