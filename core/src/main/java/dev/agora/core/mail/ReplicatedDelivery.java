@@ -51,6 +51,7 @@ public final class ReplicatedDelivery implements DeliveryService {
     private final Bodies bodies;
     private final Supplier<Optional<String>> noSpace;
     private final BooleanSupplier isImportDue;
+    private volatile boolean foundNoAccounts; // Published to the health checks.
 
     /** Reads from {@code store}, writes by {@code writer}; {@code noSpace} says why the disks have no room for new mail, if so. No address is unknown while {@code isImportDue}. */
     public ReplicatedDelivery(
@@ -210,6 +211,7 @@ public final class ReplicatedDelivery implements DeliveryService {
         Optional<StoredAccount> here =
                 account(name).filter(account -> account.address().equals(name));
         if (here.isPresent()) {
+            foundNoAccounts = false;
             return found.apply(here.get().id());
         }
         // An MTA bounces the mail for good when it hears that there is no such user, and an alias may have gone to
@@ -234,10 +236,17 @@ public final class ReplicatedDelivery implements DeliveryService {
                     "the restore of a backup has not ended, and this address may not be back yet: try again");
         }
         // A machine that boots before its data disk is mounted may have formed a cluster of its own.
-        return reads.hasAccounts()
+        boolean hasAccounts = reads.hasAccounts();
+        foundNoAccounts = !hasAccounts;
+        return hasAccounts
                 ? new Resolution.NoSuchUser()
                 : new Resolution.Unavailable(
                         "this cluster has no account yet: 'agora restore' its backup, or if it is new, 'agora account add'");
+    }
+
+    /** Whether the cluster had no account at all when this node last looked for a recipient. */
+    public boolean foundNoAccounts() {
+        return foundNoAccounts;
     }
 
     private Optional<StoredAccount> account(String name) {

@@ -31,6 +31,7 @@ import dev.agora.core.wire.jmap.push.PushMethods;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** The mail services of one node: mailboxes, objects, search, delivery, submission and push. */
@@ -43,7 +44,8 @@ public record MailServices(
         Deliveries delivery,
         Outgoing outgoing,
         Pushers pushers,
-        WebPushKey pushKey) {
+        WebPushKey pushKey,
+        BooleanSupplier foundNoAccounts) {
     /** How long a query waits until the search index has read the latest mail. */
     private static final Duration SEARCH_WAIT = Duration.ofSeconds(10);
 
@@ -63,7 +65,7 @@ public record MailServices(
                         parts.writer,
                         replication.clock(),
                         replication::isShortOfSpace);
-        DeliveryService delivery = new ReplicatedDelivery(
+        ReplicatedDelivery delivery = new ReplicatedDelivery(
                 store,
                 parts.writer,
                 parts.bodies,
@@ -86,7 +88,8 @@ public record MailServices(
                 new Deliveries(answering, parts.sources.ticker()),
                 smarthost.orElseGet(() -> new OwnUsers(answering)),
                 pushers(config, closing, objects, pushKey, parts),
-                pushKey);
+                pushKey,
+                delivery::foundNoAccounts);
     }
 
     private static Pushers pushers(

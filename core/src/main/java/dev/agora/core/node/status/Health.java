@@ -93,7 +93,13 @@ public record Health(Signs signs, List<Warning> warnings, WallClock clock) imple
                 () -> replication.glance(MailReads::isRestoring).orElse(false));
         List<Warning> warnings = List.of(
                 new Warning("flush", List.of(raft::slowDisk)),
-                new Warning("data", List.of(raft.dataLoss()::words, raft::singleCopy, store::removal)),
+                new Warning(
+                        "data",
+                        List.of(
+                                raft.dataLoss()::words,
+                                raft::singleCopy,
+                                store::removal,
+                                () -> withoutAccounts(replication, mail))),
                 new Warning("snapshot", List.of(raft::growingLog)),
                 new Warning("processor", List.of(replication.membership()::pauses)),
                 new Warning("renewal", List.of(() -> joined(security.warnings()))),
@@ -107,6 +113,15 @@ public record Health(Signs signs, List<Warning> warnings, WallClock clock) imple
                 new Warning("clock", List.of(replication.clock()::trouble)),
                 new Warning("namesake", List.of(() -> joined(List.of(raft.otherCluster())))));
         return new Health(signs, warnings, replication.clock());
+    }
+
+    /** A new cluster is well without accounts. One that is offered mail has probably lost its disk. */
+    private static Optional<String> withoutAccounts(Replication replication, MailServices mail) {
+        return Optional.of(
+                        "mail is offered and deferred, for this cluster has no account: check that the disk of data.path is mounted;"
+                                + " else 'agora restore' the backup, or if the cluster is new, 'agora account add'")
+                .filter(_ -> mail.foundNoAccounts().getAsBoolean()
+                        && !replication.glance(MailReads::hasAccounts).orElse(false));
     }
 
     @Override

@@ -100,6 +100,18 @@ class UnfinishedRestoreIT {
     }
 
     @Test
+    void remembersThatMailCameBeforeAnyAccount() throws IOException {
+        assertThat(node.delivery.foundNoAccounts()).isFalse();
+
+        assertThat(node.delivery.resolve(ANN)).isInstanceOf(Resolution.Unavailable.class);
+        assertThat(node.delivery.foundNoAccounts()).isTrue();
+
+        restoreAnn();
+        assertThat(node.delivery.resolve(ANN)).isInstanceOf(Resolution.Found.class);
+        assertThat(node.delivery.foundNoAccounts()).isFalse();
+    }
+
+    @Test
     void defersMailForUnknownAddressesUntilAMergeEnds() throws IOException {
         node.write(new Command.CreateAccount(BOB, "hash"));
 
