@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,10 +43,13 @@ final class BlobServer {
     private final BlobFiles files;
     private final Duration patience;
     private final Executor checkers;
+    private final Consumer<BlobId> onFailedWrite;
     private final AtomicInteger writes = new AtomicInteger();
     private final Map<Path, CompletableFuture<Boolean>> checks = new ConcurrentHashMap<>();
 
-    BlobServer(BlobFiles files, Duration callTimeout, Executor checkers) {
+    /** @param onFailedWrite told of a blob that the disk did not take; must not block */
+    BlobServer(BlobFiles files, Duration callTimeout, Executor checkers, Consumer<BlobId> onFailedWrite) {
+        this.onFailedWrite = onFailedWrite;
         this.files = files;
         this.checkers = checkers;
         this.patience = callTimeout.dividedBy(2);
@@ -121,7 +125,7 @@ final class BlobServer {
         }
     }
 
-    private static void append(Path incoming, Chunk chunk) {
+    private void append(Path incoming, Chunk chunk) {
         try (FileChannel channel = FileChannel.open(incoming, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             ByteBuffer data = chunk.data().duplicate();
             long at = chunk.offset();
@@ -129,6 +133,7 @@ final class BlobServer {
                 at += channel.write(data, at);
             }
         } catch (IOException failed) {
+            onFailedWrite.accept(chunk.blob());
             throw new UncheckedIOException(
                     "blob " + chunk.blob() + " cannot be written: " + failed + "; check free space and permissions",
                     failed);
@@ -144,6 +149,7 @@ final class BlobServer {
                 try {
                     running.complete(store(path, blob));
                 } catch (IOException | RuntimeException failed) {
+                    onFailedWrite.accept(blob);
                     running.completeExceptionally(failed);
                 }
             });

@@ -69,7 +69,6 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.fetcher = new BlobFetcher(files, replica, sources, settings, threads, lane);
         this.inventory = new BlobInventory(store, files, fetcher, settings);
         this.sweeper = new BlobSweeper(files, store, replica.log, replica.writer, sources.clock(), settings);
-        new BlobServer(files, settings.callTimeout(), threads).serve(replica.rpc);
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout(), threads);
         prefetch.serve(store, listsAll);
         this.scrub = new BlobScrub(store, sources.clock().instant(), this::scrub);
@@ -77,6 +76,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.cached = replica.frontEnd
                 .map(front -> new CachedFiles(files, front.mostBytes))
                 .orElse(null);
+        new BlobServer(files, settings.callTimeout(), threads, this::writeFailed).serve(replica.rpc);
     }
 
     /** Looks for what is missing, and begins to sweep. To be called when the store tells this of what it applies. */

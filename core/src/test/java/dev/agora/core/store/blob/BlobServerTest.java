@@ -21,7 +21,8 @@ class BlobServerTest {
     @Test
     void refusesBlobsUntilEarlierOnesAreOnTheDisk(@TempDir Path folder) throws IOException {
         Queue<Runnable> checks = new ArrayDeque<>();
-        BlobServer server = new BlobServer(BlobFiles.open(folder, Ticker.system()), Duration.ZERO, checks::add);
+        BlobServer server =
+                new BlobServer(BlobFiles.open(folder, Ticker.system()), Duration.ZERO, checks::add, _ -> {});
         for (int octets = 1; octets <= BlobServer.MOST_ON_DISK; octets++) {
             assertThat(send(server, octets)).isEqualTo(BlobCodec.WriteState.CHECKING);
         }

@@ -77,6 +77,17 @@ class BlobsTest {
     }
 
     @Test
+    void makesTheTemporaryFolderAgainOnNodesThatOnlyReceive() throws IOException {
+        Files.delete(nodes.get(1).files.temporary());
+        Files.delete(nodes.get(2).files.temporary());
+
+        await().atMost(PATIENCE).until(() -> nodes.get(0).keep(bytes));
+
+        assertThat(nodes.subList(1, 3))
+                .anyMatch(node -> node.files.has(blob(bytes).blob(), OCTETS));
+    }
+
+    @Test
     void sendsAndFetchesOverALinkOnWhichAChunkTakesLongerThanACallMay() throws IOException {
         nodes.forEach(BlobNode::close);
         nodes.clear();
@@ -391,7 +402,8 @@ class BlobsTest {
 
     @Test
     void takesChunksAgainAndRefusesAWholeOfAnotherDigest() {
-        BlobServer server = new BlobServer(nodes.get(0).files, Duration.ofMinutes(1), Thread::startVirtualThread);
+        BlobServer server =
+                new BlobServer(nodes.get(0).files, Duration.ofMinutes(1), Thread::startVirtualThread, _ -> {});
         NodeId caller = new NodeId(9);
         LargeBlob blob = blob(bytes);
         Chunk first = new Chunk(
@@ -417,7 +429,7 @@ class BlobsTest {
     void storesABlobAgainWhoseFirstCheckNobodyWaitedFor() throws IOException {
         BlobFiles files = nodes.get(0).files;
         Queue<Runnable> checks = new ArrayDeque<>();
-        BlobServer server = new BlobServer(files, Duration.ZERO, checks::add);
+        BlobServer server = new BlobServer(files, Duration.ZERO, checks::add, _ -> {});
         LargeBlob blob = blob(bytes);
 
         for (int round = 0; round < 2; round++) {
