@@ -32,6 +32,11 @@ public final class RecentTrouble {
         }
     }
 
+    /** A try has shown that it is over. */
+    public void end() {
+        last = Optional.empty();
+    }
+
     /** The last words; empty when there were none for ten minutes. */
     public Optional<String> words() {
         return last.filter(noted -> ticker.nanos() - noted.nanos < KEPT.toNanos())

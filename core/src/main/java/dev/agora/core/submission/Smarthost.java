@@ -52,6 +52,7 @@ public final class Smarthost implements Outgoing, AutoCloseable {
             Pattern.compile("(?i)^530|relay access denied|client host rejected|relay(ing)? (denied|not permitted)");
 
     private final RecentTrouble refusedRelay;
+    private final RecentTrouble deferredSender;
     private final Repeats silences = new Repeats(Duration.ofSeconds(10));
     private final Probes<HostPort> probes = new Probes<>("smarthost-probe", PROBE_PAUSE, _ -> probe());
     private final HostPort host;
@@ -60,6 +61,7 @@ public final class Smarthost implements Outgoing, AutoCloseable {
     /** The MTA at {@code host}, to which this node presents itself as {@code ownName}, a host name or an IP address. */
     public Smarthost(HostPort host, String ownName, Ticker ticker) {
         this.refusedRelay = new RecentTrouble(log, ticker);
+        this.deferredSender = new RecentTrouble(log, ticker);
         this.host = host;
         this.ownName = AddressLiteral.of(ownName);
     }
@@ -100,7 +102,8 @@ public final class Smarthost implements Outgoing, AutoCloseable {
                 .map(
                         failure -> "the smarthost " + host + " takes no mail from this node (" + failure
                                 + "), so its JMAP users cannot send and vacation answers are dropped; start the MTA, let this node in, or correct smtp.smarthost")
-                .or(refusedRelay::words);
+                .or(refusedRelay::words)
+                .or(deferredSender::words);
     }
 
     /** Greets the MTA and leaves. */
@@ -202,7 +205,7 @@ public final class Smarthost implements Outgoing, AutoCloseable {
                 return new Sent.Refused(international, "the smarthost " + host + " takes only addresses in ASCII");
             }
             String extensions = (offers("8BITMIME") ? " BODY=8BITMIME" : "") + (isAscii ? "" : " SMTPUTF8");
-            if (!isFine(envelope("MAIL FROM", letter.sender(), extensions))) {
+            if (!takesSender(letter.sender(), extensions)) {
                 return refusal();
             }
             Map<String, String> replies = new LinkedHashMap<>();
@@ -220,6 +223,18 @@ public final class Smarthost implements Outgoing, AutoCloseable {
             return refused.isEmpty()
                     ? message(letter, replies)
                     : new Sent.Refused(refused, said(refused.values().iterator().next()));
+        }
+
+        /** An MTA defers this early when its milter is down or its queue is full. Later deferrals may be the user's doing. */
+        private boolean takesSender(String sender, String extensions) throws IOException {
+            int code = envelope("MAIL FROM", sender, extensions);
+            if (SMTPReply.isNegativeTransient(code)) {
+                deferredSender.note(
+                        "a user's mail was not sent, because " + said(reply()) + "; look at the log of that MTA");
+            } else {
+                deferredSender.end();
+            }
+            return isFine(code);
         }
 
         /** Sends a line of the envelope, and returns the code of its reply. Only the operator can mend a refusal to relay; an echoed address is none. */

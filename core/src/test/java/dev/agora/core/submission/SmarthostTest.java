@@ -259,6 +259,19 @@ class SmarthostTest {
     }
 
     @Test
+    void warnsOfADeferredSenderUntilOneIsTaken() {
+        try (Smarthost smarthost = new Smarthost(new HostPort(host, server.getLocalPort()), ownName, Ticker.system())) {
+            serveOnce(Map.of("MAIL", "451 4.7.1 Service unavailable"));
+            assertThat(smarthost.send(letter("bob@example.com"))).isInstanceOf(Sent.Unavailable.class);
+            assertThat(smarthost.trouble().orElseThrow()).contains("451 4.7.1");
+
+            serveOnce(Map.of("RCPT", "451 greylisted"));
+            assertThat(smarthost.send(letter("bob@example.com"))).isInstanceOf(Sent.Unavailable.class);
+            assertThat(smarthost.trouble()).isEmpty();
+        }
+    }
+
+    @Test
     void writesADomainInAsciiSoThatNoMtaOnTheWayNeedsSmtpUtf8() {
         Sent sent = send(
                 letter("Info@Bücher.example", "a@xn--bcher-kva.example"), Map.of("EHLO", "250-mta\r\n250 SMTPUTF8"));
