@@ -85,6 +85,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** The last search of each account that waits for the index. The next one waits for it, so an account has one turn on the lane. */
     private final Map<AccountId, CompletableFuture<Void>> asked = new ConcurrentHashMap<>();
 
+    /** A search that fails has the index checked, which reads all of it. */
+    private final Repeats suspicions = new Repeats(Duration.ofHours(1));
+
     private final Repeats failures = new Repeats(Duration.ofHours(1));
     private final Quarantine quarantine;
     private final LongTexts longTexts;
@@ -191,6 +194,11 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             return Optional.ofNullable(index).map(question);
         } catch (AlreadyClosedException closed) {
             return Optional.empty();
+        } catch (UncheckedIOException | IndexOutOfBoundsException | InternalError perhapsDamaged) {
+            if (suspicions.next() > 0) {
+                checks.execute(this::verify);
+            }
+            throw perhapsDamaged;
         }
     }
 

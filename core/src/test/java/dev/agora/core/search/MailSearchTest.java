@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
@@ -346,6 +347,23 @@ final class MailSearchTest extends OnSearchIndex {
         });
 
         assertThat(find(Words.Field.TEXT, "first")).containsExactly(1L);
+    }
+
+    @Test
+    void beginsAnewWhenASearchStumblesOverDamage() throws IOException {
+        store("Subject: one\n\nfirst");
+        assertThat(find(Words.Field.TEXT, "first")).containsExactly(1L);
+        search.close();
+        search = search();
+        assertThat(find(Words.Field.TEXT, "first")).containsExactly(1L);
+        byte[] garbage = new byte[(int) Files.size(onlyPart())];
+        Arrays.fill(garbage, (byte) 0x7F);
+
+        Files.write(onlyPart(), garbage, StandardOpenOption.WRITE);
+
+        await().atMost(Duration.ofSeconds(60))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(find(Words.Field.TEXT, "first")).containsExactly(1L));
     }
 
     /** Goal: IMAP then reads the messages themselves. Method: the index lies behind a link that leads nowhere for a while. */
