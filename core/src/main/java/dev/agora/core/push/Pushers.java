@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -68,6 +69,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     private static final Duration GREETING_COUNTS = Duration.ofHours(1);
 
     private final Repeats failedPosts = new Repeats(Duration.ofSeconds(10));
+    private final Counts counts = new Counts(new LongAdder(), new LongAdder());
     private final MailObjects mail;
     private final PushClient client;
     private final PushRoutes routes;
@@ -103,6 +105,9 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         JsonNode of(AccountId account, Map<ChangeType, Position> changed, Set<ChangeType> types);
     }
 
+    /** The posts of this node that a push service has taken, and those that have failed. Safe for all threads. */
+    public record Counts(LongAdder taken, LongAdder failed) {}
+
     private record Change(AccountId account, Set<ChangeType> types, long at) {}
 
     private record Target(AccountId account, long subscription) {}
@@ -116,6 +121,11 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         this.members = members();
         var _ = parts.membership.listen(_ -> lane.execute(this::takeOver));
         var _ = lane.every(REMEMBERED, this::tidy);
+    }
+
+    /** What became of the posts since the start. */
+    public Counts counts() {
+        return counts;
     }
 
     private Set<NodeId> members() {
@@ -303,6 +313,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
             int status = routes.post(
                     mail.read(target.account, AccountView::address).orElse(""), subscription, message.toString());
             if (status >= 200 && status < 300) {
+                counts.taken.increment();
                 return Outcome.TAKEN;
             }
             if (status == NOT_FOUND || status == GONE) {
@@ -316,6 +327,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     }
 
     private Outcome failed(String host, String reason) {
+        counts.failed.increment();
         if (failedPosts.next() > 0) {
             log.info("a push to {} failed: {}", host, reason);
         }

@@ -56,6 +56,7 @@ final class MetricsSetup {
                 parts.history(),
                 parts.status().sessions()::count,
                 security.logins(),
+                parts.services().pushers().counts(),
                 security.blocking()::count,
                 security::firstCertificateEnd);
     }

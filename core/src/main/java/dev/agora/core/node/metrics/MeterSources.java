@@ -6,6 +6,7 @@ import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.gossip.GossipCounters;
 import dev.agora.core.membership.MembershipView;
+import dev.agora.core.push.Pushers;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.role.ClusterTotals;
 import java.time.Instant;
@@ -30,7 +31,7 @@ public record MeterSources(
         Cluster cluster,
         Bus bus) {
     /**
-     * The sources for deliveries, sessions and logins.
+     * The sources for deliveries, sessions, logins and pushes.
      *
      * @param sessions number of sessions by protocol
      * @param blocked number of blocks in force
@@ -41,6 +42,7 @@ public record MeterSources(
             History history,
             ToLongFunction<String> sessions,
             LoginCounts logins,
+            Pushers.Counts pushes,
             LongSupplier blocked,
             Supplier<Optional<Instant>> certificateEnds) {}
 

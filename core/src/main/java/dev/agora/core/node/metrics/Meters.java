@@ -160,6 +160,8 @@ final class Meters implements AutoCloseable {
         counter(Metric.LOGINS, "accepted", clients.logins().accepted()::sum);
         counter(Metric.LOGINS, "denied", clients.logins().denied()::sum);
         counter(Metric.LOGINS, "unavailable", clients.logins().unavailable()::sum);
+        counter(Metric.PUSHES, "taken", clients.pushes().taken()::sum);
+        counter(Metric.PUSHES, "failed", clients.pushes().failed()::sum);
         gauge(Metric.BLOCKED_ADDRESSES, "", clients.blocked()::getAsLong);
         gauge(
                 Metric.CERTIFICATE_EXPIRY,

@@ -34,6 +34,12 @@ enum Metric {
             "logins",
             "outcome",
             "Passwords that were checked, by the result. A JMAP client without a token has its password checked with each request."),
+    PUSHES(
+            "agora_pushes_total",
+            Kind.COUNTER,
+            "posts",
+            "outcome",
+            "Posts to push services, by whether they were taken or failed."),
     BLOCKED_ADDRESSES(
             "agora_blocked_addresses", Kind.GAUGE, "ranges", "", "Addresses and ranges that may not connect."),
     CERTIFICATE_EXPIRY(

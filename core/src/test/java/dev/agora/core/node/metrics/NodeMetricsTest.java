@@ -88,12 +88,14 @@ class NodeMetricsTest {
                     "", List.of(new Recipient("a@b.c", new AccountId(1), Optional.empty())), message);
         }
         node.logins.count(new LoginOutcome.Denied());
+        node.pushes.failed().increment();
 
         assertThat(metrics.scrape().lines())
                 .contains(
                         "agora_deliveries_total{outcome=\"unavailable\"} 1.0",
                         "agora_delivery_seconds_count 1",
                         "agora_logins_total{outcome=\"denied\"} 1.0",
+                        "agora_pushes_total{outcome=\"failed\"} 1.0",
                         "agora_sessions{protocol=\"imap\"} 12.0",
                         "agora_healthy{check=\"space\"} 0.0",
                         "agora_mail_bytes 5000.0",

@@ -18,6 +18,7 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.push.Pushers;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.role.ClusterTotals;
 import dev.agora.core.runtime.RandomSource;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Figures of a node that leads two others, of which one is down. */
 final class SampleNode {
@@ -37,6 +39,7 @@ final class SampleNode {
 
     final Deliveries deliveries = new Deliveries(new Refusing(), () -> 0);
     final LoginCounts logins = new LoginCounts();
+    final Pushers.Counts pushes = new Pushers.Counts(new LongAdder(), new LongAdder());
     final History history = new History(
             new History.Parts(() -> 0, false, () -> 0, () -> true),
             new Sources(() -> BEGIN, () -> 0, RandomSource.seeded(1)));
@@ -62,6 +65,7 @@ final class SampleNode {
                         history,
                         protocol -> protocol.equals("imap") ? 12 : 3,
                         logins,
+                        pushes,
                         () -> 2,
                         () -> Optional.of(BEGIN)),
                 new MeterSources.Cluster(
