@@ -182,7 +182,7 @@ public final class CoordinatorAdmin {
     /**
      * Puts the stored secrets in place of those that came as they are shown.
      *
-     * @throws AdminException when a stored secret would go to another server, or with other protection, so that somebody could read it
+     * @throws AdminException when none is stored, or it would go to another server, or with other protection, so that somebody could read it
      */
     static Map<String, String> withSecrets(
             Map<String, String> given, Map<String, String> stored, List<PropertySpec> properties)
@@ -190,6 +190,11 @@ public final class CoordinatorAdmin {
         Map<String, String> fields = new TreeMap<>(given);
         fields.replaceAll(
                 (key, value) -> value.equals(EffectiveSetting.HIDDEN) ? stored.getOrDefault(key, value) : value);
+        if (fields.containsValue(EffectiveSetting.HIDDEN)) {
+            throw new AdminException(
+                    EffectiveSetting.HIDDEN
+                            + " stands for a stored secret, and none is stored for this type and field: type it again, or remove it");
+        }
         boolean isMoved = properties.stream()
                 .filter(CoordinatorAdmin::mayExposeSecrets)
                 .anyMatch(spec -> !meaning(spec, fields).equals(meaning(spec, stored)));

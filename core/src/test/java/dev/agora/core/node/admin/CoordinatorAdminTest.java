@@ -40,6 +40,12 @@ final class CoordinatorAdminTest {
     }
 
     @Test
+    void takesNoPlaceholderForAPassword() {
+        assertThatThrownBy(() -> CoordinatorAdmin.withSecrets(Map.of("authSecret", "***"), Map.of(), List.of()))
+                .hasMessageContaining("none is stored");
+    }
+
+    @Test
     void takesAnotherServerWithASecretThatIsTyped() throws AdminException {
         Map<String, String> given = Map.of("url", "other:6379", "authSecret", "new");
 
