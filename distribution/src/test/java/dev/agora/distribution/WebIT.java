@@ -193,9 +193,6 @@ class WebIT {
         node.ask("x:Account/setRole", viewer.deepCopy().put("role", "none"));
         page.await(".door :text('a mail account without a role')");
         node.ask("x:Account/setRole", viewer.deepCopy().put("role", "viewer"));
-        page.fill("Address", OTHER);
-        page.fill("Password", ProcessCluster.PASSWORD);
-        page.press("Sign in");
         page.awaitText(script);
 
         node.ask("x:Account/setPassword", viewer.put("password", "another good password"));
@@ -285,7 +282,7 @@ class WebIT {
 
         page.press("Block");
         page.await("tbody tr:only-child:has-text('by an administrator')");
-        page.press("Admit 2001:db8::7");
+        page.click("[aria-label^='Admit 2001:db8:']");
         page.awaitText("is admitted again.");
     }
 
@@ -413,7 +410,7 @@ class WebIT {
         assertThat(page.values()).contains("half-typed");
         page.fill("Password", "long enough");
         page.fill("Address", "bbb@agora.example");
-        assertThat(page.submitAndType("ccc@agora.example")).contains("Sending").doesNotContain("The quota is set.");
+        assertThat(page.submitAndType("ccc@agora.example")).contains("Sending").doesNotContain("comes here now");
         page.awaitText("bbb@agora.example is there.");
         assertThat(page.values()).contains("ccc@agora.example").doesNotContain("long enough");
     }

@@ -218,6 +218,10 @@ public final class WebPage implements AutoCloseable {
         page.getByLabel(label).check();
     }
 
+    void click(String selector) {
+        page.locator(selector).click();
+    }
+
     void press(String button) {
         page.getByRole(
                         AriaRole.BUTTON,

@@ -1,7 +1,7 @@
 // Who has mail here, and what each may do.
 import { html, nothing } from './lit-html.js';
 import { repeat } from './directives/repeat.js';
-import { Stale, callAll } from './api.js';
+import { Stale, Unknown, callAll } from './api.js';
 import { Pager } from './pager.js';
 import { capital, moment, plural, size } from './words.js';
 
@@ -65,7 +65,7 @@ function editor(account, passwords, context) {
   const send = async (method, args, done, form) => {
     taken = undefined;
     const error = await act(`x:Account/${method}`, { address, ifInState: state, ...args }, ({ warning }) => (warning ? `${done} But ${warning}.` : done), form);
-    if (!error || error instanceof Stale) basis = isEdited() ? newest : undefined;
+    if (!error || error instanceof Stale || error instanceof Unknown) basis = isEdited() ? newest : undefined;
     draw();
     return error;
   };
@@ -94,7 +94,7 @@ function editor(account, passwords, context) {
       <label>New password<input type="password" name="password" autocomplete="new-password" required minlength="8"></label><button>Change</button></form>
     <form class="line" @submit=${on('setQuota', form => ({ octets: Math.round(Number(form.quota.value) * GIB) }), 'The quota is set.')}>
       <label>Quota in GiB, 0 for none<input class="short" name="quota" type="number" min="0" step="any" required value=${Number((account.quota / GIB).toPrecision(6))}></label><button>Set</button></form>
-    <form class="line alias" @submit=${addAlias}>
+    <form class="line alias" @submit=${addAlias} @input=${() => { taken = undefined; draw(); }}>
       <label>Another address<input inputmode="email" autocapitalize="none" spellcheck="false" name="alias" required></label><button>Add</button></form>
     ${taken ? move(taken) : nothing}
     ${repeat(account.aliases, alias => alias, alias => html`<div class="row">${alias}<button aria-label="Take away ${alias}" @click=${() => send('setAlias', { alias, present: false }, `${alias} is gone.`)}>Take away</button></div>`)}

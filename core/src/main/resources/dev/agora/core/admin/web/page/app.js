@@ -20,6 +20,7 @@ const LOCKED_MILLIS = 300_000; // A locked page may hold secrets, so it is not k
 
 let who; // Who is signed in; nobody at first.
 let isLocked = false; // Whether that session has ended. The page stays, hidden, with what was typed into it.
+let isRefused = false; // Whether it is locked by a refusal that may pass, such as a block. Then it goes on asking.
 let page = overview;
 let data; // What the open page was last told; none before its first answer.
 let toldAt; // When that was.
@@ -56,9 +57,10 @@ const context = {
   async act(method, args, words, form) {
     // A second call would be refused as stale although the change was made, or be taken for the wish to overwrite another's change.
     const call = form ?? JSON.stringify([method, args]);
-    if (underWay.has(call)) return undefined;
+    if (underWay.has(call)) return new Error('It is under way already.');
     underWay.add(call);
     const sent = new FormData(form);
+    const pressed = document.activeElement;
     outcome = { text: 'Sending …' }; // Else the success of the act before would be taken for this one's.
     draw();
     let error;
@@ -71,8 +73,7 @@ const context = {
     }
     underWay.delete(call);
     await refresh();
-    // The button that was pressed may be gone with its row.
-    if (document.activeElement === document.body) document.querySelector('.notice button')?.focus({ preventScroll: true });
+    if (!pressed.isConnected && document.activeElement === document.body) document.querySelector('.notice button')?.focus({ preventScroll: true });
     return error;
   },
 };
@@ -80,6 +81,7 @@ const context = {
 /** Drops the page with all that was typed into it or shown once. */
 function forget() {
   who = undefined;
+  isRefused = false;
   round += 1; // An answer that is still on its way would say that the session is over.
   page.leave?.();
   clearTimeout(timer);
@@ -93,7 +95,14 @@ function fail(error) {
     forgetting = setTimeout(forget, LOCKED_MILLIS);
     document.querySelector('dialog')?.close();
   }
+  if (error instanceof SignedOut || error instanceof Forbidden) isRefused = error instanceof Forbidden;
   problem = error.message;
+}
+
+function unlock() {
+  isLocked = false;
+  isRefused = false;
+  clearTimeout(forgetting);
 }
 
 async function refresh() {
@@ -110,6 +119,7 @@ async function refresh() {
     if (own !== round) return;
     const refused = answers.slice(0, page.needs).find(answer => answer instanceof Error);
     if (refused) throw refused;
+    if (isRefused) unlock();
     data = answers;
     toldAt = new Date();
     problem = '';
@@ -119,7 +129,7 @@ async function refresh() {
   } finally {
     clearTimeout(late);
   }
-  if (isIn()) timer = setTimeout(refresh, page.every);
+  if (isIn() || isRefused) timer = setTimeout(refresh, page.every);
   draw();
 }
 
@@ -141,7 +151,7 @@ function open() {
   if (isIn()) problem = ''; // Otherwise it tells why nobody is signed in.
   outcome = undefined;
   document.title = `${page.name} · Agora`;
-  if (isIn()) refresh();
+  if (isIn() || isRefused) refresh();
   draw();
 }
 
@@ -156,8 +166,7 @@ async function enter(credentials) {
   try {
     const before = isLocked && !credentials.link && who?.name;
     who = await signIn(credentials);
-    isLocked = false;
-    clearTimeout(forgetting);
+    unlock();
     problem = '';
     if (before === who.name) refresh();
     else open();
@@ -224,7 +233,7 @@ function door() {
 
 function draw() {
   render(html`${isIn() ? nothing : door()}<div class="frame" ?hidden=${!isIn()}>${who ? frame() : nothing}</div>`, document.body);
-  if (!isIn() && !wasDoor) document.querySelector('.door input').focus();
+  if (!isIn() && !wasDoor) document.querySelector(`.door [name=${who ? 'password' : 'name'}]`).focus(); // What is still being typed may be a secret.
   wasDoor = !isIn();
   if (isIn() && data && sought !== undefined) {
     const target = document.getElementById(`thing-${sought}`) ?? document.querySelector('h1');
