@@ -79,6 +79,8 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
 
     /** Whether the last read of the stored ones ended in an exception; confined likewise. */
     private boolean hasReadFailed;
+    /** Whether a change was told, and the store may not show it yet. A front end has no log that would bring it. */
+    private boolean mayBeBehind;
 
     private ClientCertificates(Parts parts, TlsFiles files, FileUse use) {
         this.stored = parts.stored;
@@ -295,10 +297,11 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
 
     private void lookWhenCaughtUp() {
         Thread.ofVirtual().name("certificate-changed").start(() -> {
-            if (!stored.catchUp()) {
-                log.debug("this replica cannot catch up now; it takes a changed certificate once the log brings it");
-            }
-            lane.execute(this::lookAtStored);
+            boolean isCaughtUp = stored.catchUp();
+            lane.execute(() -> {
+                mayBeBehind |= !isCaughtUp;
+                lookAtStored();
+            });
         });
     }
 
@@ -330,6 +333,10 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
             say(problem);
         }
         arrange(); // One of the stored ones may have expired.
+        if (mayBeBehind) {
+            mayBeBehind = false;
+            lookWhenCaughtUp();
+        }
         // A front end has no log to tell it that the former keys have come.
         if (hasReadFailed || !unreadable.isEmpty()) {
             lookAtStored();

@@ -410,6 +410,26 @@ class ClientCertificatesIT {
         assertThat(files.key()).hasContent(before);
     }
 
+    /** On a front end no log tells of the change later. */
+    @Test
+    void looksAgainForACertificateAfterAFailedCatchUp() throws IOException {
+        write(make(1, "localhost"));
+        try (ClientCertificates here = start(FileUse.SELF_SIGNED, "secret")) {
+            log.confirmsNoReads = true;
+            stored("secret").succeeding(UPLOADED, _ -> false).forEach(log::commitElsewhere);
+            rows.leaveAfter(0);
+            here.event(
+                    new EventPlace(new NodeId(2), 0, 0),
+                    new CertificateChanged(UPLOADED.names(), UPLOADED.fingerprint()));
+            Awaitility.await().atMost(LIMIT).until(() -> rows.failures() > 0);
+
+            rows.comeBack();
+            log.confirmsNoReads = false;
+
+            awaitShown(here, UPLOADED);
+        }
+    }
+
     private static void awaitShown(ClientCertificates certificates, KeyedChain chain) {
         Awaitility.await()
                 .atMost(LIMIT)
