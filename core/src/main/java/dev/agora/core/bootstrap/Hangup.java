@@ -1,11 +1,13 @@
 package dev.agora.core.bootstrap;
 
+import dev.agora.core.runtime.Causes;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -13,13 +15,23 @@ import org.slf4j.LoggerFactory;
  * answer runs on a thread of the JVM.
  */
 final class Hangup {
+    private static final Logger log = LoggerFactory.getLogger(Hangup.class);
+
     private Hangup() {}
 
     /** Answers SIGHUP with a line in the log from now on, unless a terminal that closes could be its sender. */
-    static void outlive() throws ReflectiveOperationException {
+    static void outlive() {
         if (hasTerminal()) {
             return;
         }
+        try {
+            handle();
+        } catch (ReflectiveOperationException refused) { // As with -Xrs.
+            log.warn("SIGHUP would end this node, for its JVM takes no handler: {}", Causes.words(refused));
+        }
+    }
+
+    private static void handle() throws ReflectiveOperationException {
         // JEP 260 keeps sun.misc.Signal until it has a successor. Only reflection avoids a warning that javac cannot
         // suppress.
         Class<?> signal = Class.forName("sun.misc.Signal");
@@ -43,8 +55,7 @@ final class Hangup {
     }
 
     static void answer() {
-        LoggerFactory.getLogger(Hangup.class)
-                .info(
-                        "SIGHUP reloads nothing: the node takes new certificate files by itself, and other settings at its next start");
+        log.info(
+                "SIGHUP reloads nothing: the node takes new certificate files by itself, and other settings at its next start");
     }
 }

@@ -109,9 +109,11 @@ public final class RaftNode implements AutoCloseable {
         this.churn = new LeaderChurn(readiness, ticker);
         this.serving = new ServingReplica(rpc, lane, ticker, settings.electionTimeout());
         boolean isReplica = settings.replica() != ReplicaKind.NONE;
-        if (!isReplica && !around.applier().contents().isEmpty()) {
-            directory.identity().held().ifPresent(cluster -> lane.execute(() -> serving.keepTo(cluster)));
-        }
+        directory
+                .identity()
+                .held()
+                .filter(_ -> !isReplica && !around.applier().contents().isEmpty())
+                .ifPresent(cluster -> lane.execute(() -> serving.keepTo(cluster)));
         this.reads = new ReadIndex(
                 ratis::division,
                 isReplica ? () -> Optional.ofNullable(ratis.division()).map(ReadIndex.Group::of) : serving::group,

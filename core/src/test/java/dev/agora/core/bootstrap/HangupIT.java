@@ -47,7 +47,7 @@ class HangupIT {
     static final class Server {
         private Server() {}
 
-        public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+        public static void main(String[] arguments) throws IOException {
             Hangup.outlive();
             System.out.println("serves");
             var _ = System.in.read();

@@ -207,7 +207,8 @@ final class KeyCommand extends CommandGroup {
 
         @Option(
                 names = "--force",
-                description = "Cuts off all nodes that lack the key, such as those that a thief invents.")
+                description =
+                        "Cuts off all nodes that lack the key, such as those that a thief invents; also the majority of the voters.")
         private boolean force;
 
         ObjectNode arguments() {

@@ -132,7 +132,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
                     .orElse(List.of());
             if (!idle.isEmpty()) {
                 log.warn(
-                        "{} of this node's settings has no effect, for the cluster has stored another value: change that by 'agora coordinator set', or remove the setting",
+                        "the cluster has stored other values, so these settings of this node have no effect: {}. Give them to 'agora coordinator set', or remove them",
                         String.join(", ", idle));
             }
         } catch (UnavailableException away) {

@@ -297,7 +297,7 @@ public final class ConfigLoader {
                         ConfigProblem.of(
                                 raw,
                                 unresolved.reason()
-                                        + ". A cluster that has run has stored its coordinator, and then all its settings may be removed here"));
+                                        + ". Once the cluster has stored its coordinator, you may remove @type and its fields here"));
                 coordinatorIsReadable = false;
             }
         });

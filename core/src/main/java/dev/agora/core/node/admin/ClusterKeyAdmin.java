@@ -132,7 +132,7 @@ record ClusterKeyAdmin(
         if (minority.isPresent() && !isForced) {
             throw new AdminException(
                     "nothing was changed, for " + minority.get()
-                            + ". Give the key to more of them, or first take those out that you cut off by 'agora cluster remove'");
+                            + ". Start the others and give them the key, or first take those out that you cut off by 'agora cluster remove'");
         }
         // A removal does not depend on the log, which the owner of the old key can disturb.
         boolean isStored = catchUp.getAsBoolean() && keepFormer(next.primary());
@@ -163,7 +163,7 @@ record ClusterKeyAdmin(
                 .mapToInt(member -> member.id().value());
     }
 
-    /** Says that the cluster could elect no leader with that key; empty when it could. */
+    /** Says that the cluster could elect no leader with that key; empty when it could, or when this node knows no voters. */
     private Optional<String> minority(KeyFingerprint key) {
         List<NodeId> voters = group.get().voters();
         List<NodeId> having = membership.view().live().stream()
@@ -171,7 +171,7 @@ record ClusterKeyAdmin(
                         voters.contains(member.id()) && keys(member).accepted().contains(key))
                 .map(Member::id)
                 .toList();
-        return 2 * having.size() > voters.size()
+        return voters.isEmpty() || 2 * having.size() > voters.size()
                 ? Optional.empty()
                 : Optional.of("only " + having + " of the voters " + voters + " run with the key " + key
                         + ", which is no majority and can take no mail");

@@ -59,7 +59,7 @@ final class Imports implements AutoCloseable {
     private static final String MERGE = "merge ";
     private static final String BY_ITSELF = "it imports that by itself";
     private static final String NOT_ON_FRONT_END =
-            "a front end imports nothing, so start it as a replica until that is done; or remove a folder of aside/ that you know to hold nothing new";
+            "a front end imports nothing, so start it as a replica until that is done. Move a folder out of aside/ if the replica's log calls it damaged";
 
     private final Path data;
     private final RocksStore store;
@@ -189,11 +189,9 @@ final class Imports implements AutoCloseable {
     }
 
     private String run(DirectoryImport work, UnusedReplica replica, Optional<History> own) throws IOException {
-        try {
-            return work.run(replica, own);
-        } finally {
-            resyncOthers.run(); // One that failed may have stored blocks too.
-        }
+        String summary = work.run(replica, own);
+        resyncOthers.run();
+        return summary;
     }
 
     /** {@link MessageImport.Target#requireSpace}. */
@@ -254,7 +252,7 @@ final class Imports implements AutoCloseable {
         boolean wasUnfinished = store.read(MailReads::isRestoring);
         try {
             if (wasUnfinished) {
-                resyncOthers.run(); // As in restored.
+                resyncOthers.run(); // It may have brought blocks and certificates, of which no event tells front ends.
                 note(_ -> Stream.empty());
             }
         } catch (IOException refused) {

@@ -46,8 +46,9 @@ public record ClusterSecret(Keychain keychain, Optional<ClusterKey> configured) 
         } else if (file.wasThere()) {
             log.warn(
                     "cluster.key {} is none of the keys that this node has had. If you only changed the settings, stored certificates and passwords cannot be"
-                            + " opened: put the former key back, and change it by 'agora cluster key'",
-                    configured.fingerprint());
+                            + " opened: put the former key back, and change it by 'agora cluster key'. If the cluster uses this key, delete cluster.keys in {}",
+                    configured.fingerprint(),
+                    directory);
         }
         warnOfUnfinishedChange(ring, configured);
         return new ClusterSecret(new Keychain(ring, file), given);

@@ -121,7 +121,13 @@ public record Health(Signs signs, List<Warning> warnings, WallClock clock) imple
                         "mail is offered and deferred, for this cluster has no account: check that the disk of data.path is mounted;"
                                 + " else 'agora restore' the backup, or if the cluster is new, 'agora account add'")
                 .filter(_ -> mail.foundNoAccounts().getAsBoolean()
-                        && !replication.glance(MailReads::hasAccounts).orElse(false));
+                        && !replication.glance(MailReads::hasAccounts).orElseGet(() -> hearsOfAccounts(replication)));
+    }
+
+    /** A front end knows that from gossip, a heartbeat later. */
+    private static boolean hearsOfAccounts(Replication replication) {
+        return replication.membership().view().live().stream()
+                .anyMatch(member -> member.hasReplica() && !member.metadata().isWithoutAccounts());
     }
 
     @Override

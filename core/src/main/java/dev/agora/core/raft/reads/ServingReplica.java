@@ -258,9 +258,9 @@ public final class ServingReplica {
     }
 
     private String words(Optional<ClusterId> own, List<ClusterId> inSight) {
-        if (held.isPresent()) {
+        if (own.isEmpty() && held.isPresent()) {
             return "has the mail of cluster " + held.get() + " in its data.path, and sees only " + inSight
-                    + ". That may be the only copy: start this node as a voter until the others have it."
+                    + ". Start that cluster's replicas. If there are none, this is the only copy: start this node as a voter."
                     + " To serve another cluster, move the directory away";
         }
         return own.map(cluster -> "waits for the replicas of its cluster " + cluster + ", and sees only " + inSight

@@ -9,6 +9,7 @@ import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -32,6 +33,23 @@ class BlobServerTest {
 
         checks.remove().run();
         assertThat(send(server, 1000)).isEqualTo(BlobCodec.WriteState.CHECKING);
+    }
+
+    @Test
+    void storesABlobAgainWhoseFirstCheckNobodyWaitedFor(@TempDir Path folder) throws IOException {
+        BlobFiles files = BlobFiles.open(folder, Ticker.system());
+        Queue<Runnable> checks = new ArrayDeque<>();
+        BlobServer server = new BlobServer(files, Duration.ZERO, checks::add, _ -> {});
+        BlobId blob = BlobId.of(Sha256.of(new byte[7]));
+
+        for (int round = 0; round < 2; round++) {
+            Files.deleteIfExists(files.path(blob));
+
+            var _ = send(server, 7);
+            checks.remove().run();
+
+            assertThat(files.has(blob, 7)).isTrue();
+        }
     }
 
     private static BlobCodec.WriteState send(BlobServer server, int octets) {

@@ -20,11 +20,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -423,26 +421,6 @@ class BlobsTest {
         assertThat(server.write(caller, first)).isEqualTo(WriteState.STORED);
         assertThat(server.read(new BlobCodec.Wanted(blob.blob(), OCTETS, 2L * BlobCodec.CHUNK_BYTES)))
                 .contains(ByteBuffer.wrap(bytes, 2 * BlobCodec.CHUNK_BYTES, 17).slice());
-    }
-
-    @Test
-    void storesABlobAgainWhoseFirstCheckNobodyWaitedFor() throws IOException {
-        BlobFiles files = nodes.get(0).files;
-        Queue<Runnable> checks = new ArrayDeque<>();
-        BlobServer server = new BlobServer(files, Duration.ZERO, checks::add, _ -> {});
-        LargeBlob blob = blob(bytes);
-
-        for (int round = 0; round < 2; round++) {
-            Files.deleteIfExists(files.path(blob.blob()));
-
-            for (int offset = 0; offset < OCTETS; offset += BlobCodec.CHUNK_BYTES) {
-                var _ = server.write(
-                        new NodeId(9), chunk(blob, offset, Math.min(BlobCodec.CHUNK_BYTES, OCTETS - offset)));
-            }
-            checks.remove().run();
-
-            assertThat(files.has(blob.blob(), OCTETS)).isTrue();
-        }
     }
 
     @Test
