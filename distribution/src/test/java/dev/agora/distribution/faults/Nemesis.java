@@ -54,15 +54,23 @@ final class Nemesis {
 
     /** Waits until each node knows that many voters and names no trouble. */
     void awaitHealthy(int voters) throws IOException {
-        Patience.await("all nodes are healthy members", () -> {
-            scene.pause(Duration.ofSeconds(1));
-            restartEnded();
-            return scene.nodes().stream()
-                    .allMatch(node -> node.status()
-                            .filter(status -> status.path("voters").size() == voters
-                                    && status.path("troubles").isEmpty())
-                            .isPresent());
-        });
+        try {
+            Patience.await("all nodes are healthy members", () -> {
+                scene.pause(Duration.ofSeconds(1));
+                restartEnded();
+                return scene.nodes().stream()
+                        .allMatch(node -> node.status()
+                                .filter(status -> status.path("voters").size() == voters
+                                        && status.path("troubles").isEmpty())
+                                .isPresent());
+            });
+        } catch (Patience.Exhausted late) {
+            // Most troubles are in no node's log.
+            for (NodeProcess node : scene.nodes()) {
+                note(node, "still says " + node.status().map(status -> status.path("troubles")));
+            }
+            throw late;
+        }
     }
 
     /** Ends one harm, or begins one. */
