@@ -60,6 +60,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
 
     private static final Duration REST = Duration.ofSeconds(1);
     private static final Duration REST_AFTER_FAILURES = Duration.ofMinutes(1);
+    /** So long after the last failure, a portion that is read ends the trouble. A busy node may take hours to catch up. */
+    private static final Duration CALM = REST_AFTER_FAILURES.multipliedBy(2);
+
     private static final Duration BETWEEN_SAVES = Duration.ofMinutes(1);
     /** A portion ends early after this time, because all accounts share the lane and a sender decides how long a message takes. */
     private static final Duration LONGEST_PORTION = Duration.ofMillis(100);
@@ -98,8 +101,10 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Published to searching threads; null until it was needed. */
     private volatile @Nullable WordIndex index;
 
-    /** Set by a repeated failure of the disk, until all mail is in. Published to the health checks. */
+    /** Set by a repeated failure of the disk, until all mail is in or {@link #CALM} has passed. Published to the health checks. */
     private volatile Optional<String> trouble = Optional.empty();
+
+    private long failedNanos;
 
     /** Published to the lane. */
     private volatile BooleanSupplier isShortOfSpace = () -> false;
@@ -321,6 +326,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                     InternalError _ -> {
                 log.warn("the search index stays behind: {}", Causes.words(failed));
                 isBegun = false;
+                failedNanos = ticker.nanos();
                 boolean isRepeated = failures.next() == 0;
                 if (isRepeated && !(failed instanceof UnavailableException)) { // The store has checks of its own.
                     trouble = Optional.of(Causes.words(failed));
@@ -352,6 +358,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             boolean hasMail = store.read(reads -> Portion.state(reads, account)).isAfter(Position.NONE);
             if (hasMail) {
                 Portion portion = readPortion(open(), account, isShortOfSpace);
+                trouble = trouble.filter(_ -> ticker.nanos() - failedNanos < CALM.toNanos());
                 if (!portion.isLast()) {
                     changed.add(account); // Its turn comes again after those of all others.
                     return true;
