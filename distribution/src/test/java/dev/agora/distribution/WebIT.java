@@ -81,7 +81,7 @@ class WebIT {
                 showsAViewerAllUntilTheSessionEnds(page, node);
                 signsInWithoutAMajority(page, cluster, proxy);
                 admitsThatItsNodeIsFrozen(page, node);
-                assertThat(page.faults()).allMatch(fault -> fault.matches(".*status of 40[13].*"));
+                assertThat(page.faults()).allMatch(fault -> fault.contains("status of 401"));
                 assertThat(proxy.strays()).isEmpty();
             }
         }
@@ -190,10 +190,12 @@ class WebIT {
         page.awaitText(script);
         assertThat(page.has("main :is(img, script, form.line, td button)")).isFalse();
 
+        assertThat(page.takeFaults()).allMatch(fault -> fault.contains("status of 401"));
         node.ask("x:Account/setRole", viewer.deepCopy().put("role", "none"));
         page.await(".door :text('a mail account without a role')");
         node.ask("x:Account/setRole", viewer.deepCopy().put("role", "viewer"));
         page.awaitText(script);
+        assertThat(page.takeFaults()).allMatch(fault -> fault.contains("status of 403"));
 
         node.ask("x:Account/setPassword", viewer.put("password", "another good password"));
         page.awaitText("the session is over: sign in again");

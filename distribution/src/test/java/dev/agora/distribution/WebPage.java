@@ -263,6 +263,13 @@ public final class WebPage implements AutoCloseable {
         return List.copyOf(faults);
     }
 
+    /** The same, and forgets them. */
+    List<String> takeFaults() {
+        List<String> taken = faults();
+        faults.clear();
+        return taken;
+    }
+
     @Override
     public void close() {
         browser.close();

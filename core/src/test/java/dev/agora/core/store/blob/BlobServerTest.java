@@ -40,15 +40,19 @@ class BlobServerTest {
         BlobFiles files = BlobFiles.open(folder, Ticker.system());
         Queue<Runnable> checks = new ArrayDeque<>();
         BlobServer server = new BlobServer(files, Duration.ZERO, checks::add, _ -> {});
-        BlobId blob = BlobId.of(Sha256.of(new byte[7]));
+        int octets = 2 * BlobCodec.CHUNK_BYTES + 17;
+        BlobId blob = BlobId.of(Sha256.of(new byte[octets]));
 
         for (int round = 0; round < 2; round++) {
             Files.deleteIfExists(files.path(blob));
 
-            var _ = send(server, 7);
+            for (int offset = 0; offset < octets; offset += BlobCodec.CHUNK_BYTES) {
+                ByteBuffer part = ByteBuffer.allocate(Math.min(BlobCodec.CHUNK_BYTES, octets - offset));
+                var _ = server.write(new NodeId(2), new BlobCodec.Chunk(blob, octets, offset, part));
+            }
             checks.remove().run();
 
-            assertThat(files.has(blob, 7)).isTrue();
+            assertThat(files.has(blob, octets)).isTrue();
         }
     }
 
