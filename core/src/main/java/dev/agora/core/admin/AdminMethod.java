@@ -53,7 +53,7 @@ public record AdminMethod(
                     "gave its node another cluster key"),
             change(
                     "x:ClusterKey/use",
-                    "Has all nodes use a cluster key that each of them was given. Refused while a node lacks it, unless except names that node or force is true. Without a majority of the voters that run with it, only force does, and the answer has a warning. In the answer, unconfirmed lists the running nodes that have not followed yet.",
+                    "Has all nodes use a cluster key that each of them was given. Refused while a node lacks it, unless except names that node or force is true. Also refused when no majority of the voters runs with it; with force, the answer has a warning instead. In the answer, unconfirmed lists the running nodes that have not followed yet.",
                     "{\"fingerprint\":\"3f9a11c2\",\"except\":[\"412\"],\"force\":false}",
                     "had all nodes use the cluster key {fingerprint}{force? by force:}"),
             change(
