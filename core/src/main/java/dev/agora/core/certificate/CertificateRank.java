@@ -21,8 +21,7 @@ public final class CertificateRank {
     static boolean isNews(KeyedChain file, List<KeyedChain> stored, Instant now) {
         return stored.stream()
                 .filter(other -> now.isBefore(other.ends()))
-                .filter(other -> other.names().stream().anyMatch(file::isFor)
-                        || file.names().stream().anyMatch(other::isFor))
+                .filter(other -> shareName(file, other))
                 .allMatch(other -> ORDER.compare(file, other) > 0);
     }
 
@@ -30,6 +29,13 @@ public final class CertificateRank {
     public static List<KeyedChain> best(List<KeyedChain> stored) {
         return stored.stream()
                 .filter(one -> stored.stream().noneMatch(other -> one.covers(other) && replaces(other, one)))
+                .toList();
+    }
+
+    /** The order in which they are shown, the first to clients that ask for no name. A self-signed one comes last once an authority has signed one of its names. */
+    public static List<KeyedChain> placeholdersLast(List<KeyedChain> stored) {
+        return stored.stream()
+                .sorted(Comparator.comparing(one -> isPlaceholder(one, stored)))
                 .toList();
     }
 
@@ -46,11 +52,19 @@ public final class CertificateRank {
                 .filter(one -> !(isValid && replaces(file, one)))
                 .toList();
         KeyedChain first = others.stream()
-                .filter(one ->
-                        isValid ? replaces(one, file) : file.names().stream().anyMatch(one::isFor))
+                .filter(one -> isValid ? replaces(one, file) : shareName(file, one))
                 .max(ORDER)
                 .orElse(file);
         return Stream.concat(Stream.of(first), others.stream()).distinct().toList();
+    }
+
+    private static boolean isPlaceholder(KeyedChain one, List<KeyedChain> stored) {
+        return !one.hasAuthority() && stored.stream().anyMatch(other -> other.hasAuthority() && shareName(one, other));
+    }
+
+    private static boolean shareName(KeyedChain one, KeyedChain other) {
+        return one.names().stream().anyMatch(other::isFor)
+                || other.names().stream().anyMatch(one::isFor);
     }
 
     private static boolean replaces(KeyedChain better, KeyedChain worse) {

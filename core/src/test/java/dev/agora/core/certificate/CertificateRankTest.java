@@ -2,11 +2,7 @@ package dev.agora.core.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agora.core.crypto.ClusterAuthority;
-import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SelfSigned;
-import dev.agora.core.crypto.TestKeys;
-import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.spi.TlsMaterial;
 import java.time.Duration;
@@ -23,15 +19,29 @@ class CertificateRankTest {
 
     @Test
     void prefersAnAuthorityToANewerSelfSignedFile() {
-        TlsMaterial made = new ClusterAuthority(
-                        KeyRing.of(TestKeys.named("the key of an authority of tests")), RandomSource.seeded(1))
-                .issue(new NodeId(1), List.of("mail.example.org"));
-        KeyedChain trusted = KeyedChain.of(made.chainPem(), made.privateKeyPem());
+        KeyedChain trusted = TestChain.trusted("mail.example.org");
         KeyedChain file = selfSigned(4, 0, trusted.names());
 
         assertThat(file.begins()).isAfter(trusted.begins());
         assertThat(CertificateRank.isNews(file, List.of(trusted), NOW)).isFalse();
         assertThat(CertificateRank.beside(file, List.of(trusted), NOW)).containsExactly(trusted);
+    }
+
+    @Test
+    void putsASelfSignedOneLastOnceAnAuthorityHasSignedOneOfItsNames() {
+        KeyedChain trusted = TestChain.trusted("mail.example.org");
+        KeyedChain placeholder = selfSigned(8, 90, List.of("mail.example.org", "placeholder.example"));
+
+        assertThat(CertificateRank.placeholdersLast(List.of(placeholder, trusted)))
+                .containsExactly(trusted, placeholder);
+        assertThat(CertificateRank.placeholdersLast(List.of(OTHER, trusted))).containsExactly(OTHER, trusted);
+    }
+
+    @Test
+    void dropsAnExpiredFileWithAWildcard() {
+        KeyedChain expired = selfSigned(9, 500, List.of("*.example.org"));
+
+        assertThat(CertificateRank.beside(expired, List.of(NEW), NOW)).containsExactly(NEW);
     }
 
     @Test

@@ -1,6 +1,12 @@
 package dev.agora.core.certificate;
 
+import dev.agora.core.crypto.ClusterAuthority;
+import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.Pem;
+import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -9,6 +15,7 @@ import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -26,6 +33,14 @@ public record TestChain(String own, String middle, String root, String key) {
                 issue("middle", authority, "root", authority, now),
                 issue("root", authority, "root", authority, now),
                 Pem.encode("PRIVATE KEY", server.getPrivate().getEncoded()));
+    }
+
+    /** A certificate for a host that an authority has signed. */
+    public static KeyedChain trusted(String host) {
+        TlsMaterial made = new ClusterAuthority(
+                        KeyRing.of(TestKeys.named("the key of an authority of tests")), RandomSource.seeded(1))
+                .issue(new NodeId(1), List.of(host));
+        return KeyedChain.of(made.chainPem(), made.privateKeyPem());
     }
 
     private static String issue(String subject, KeyPair key, String issuer, KeyPair signer, Instant now)

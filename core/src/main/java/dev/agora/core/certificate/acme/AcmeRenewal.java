@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.shredzone.acme4j.Login;
 import org.shredzone.acme4j.Order;
 import org.shredzone.acme4j.OrderBuilder;
@@ -84,9 +85,10 @@ public final class AcmeRenewal implements Task.Work {
                 .flatMap(Optional::stream)
                 .toList();
         Optional<KeyedChain> present = renewal.present(stored, run.state);
-        run.askWhenToRenew(present);
+        Optional<String> unheard = run.askWhenToRenew(present);
         long wish = parts.memory.lastWish();
         return switch (renewal.decide(present, run.state, wish, now())) {
+            case Decision.Rest _ when unheard.isPresent() -> throw new IOException(unheard.get());
             case Decision.Rest(String words) -> words;
             case Decision.Order(String reason) -> {
                 KeyedChain first = run.order(present, wish);
@@ -119,13 +121,14 @@ public final class AcmeRenewal implements Task.Work {
             state = next;
         }
 
-        void askWhenToRenew(Optional<KeyedChain> present) throws IOException {
+        /** Returns why the server has not answered for hours. The run fails for that, so that another node asks (ADR 115). */
+        Optional<String> askWhenToRenew(Optional<KeyedChain> present) throws IOException {
             Instant now = now();
             Optional<Issued> last = present.flatMap(this::issuedByThisServer)
                     .filter(issued -> !now.isBefore(issued.suggestion().ask())
                             || issued.suggestion().ask().isAfter(now.plus(ASK_MOST.multipliedBy(2))));
             if (last.isEmpty()) {
-                return;
+                return Optional.empty();
             }
             try (AcmeServer server = new AcmeServer(settings)) {
                 Told told = server.renewal(present.get(), account());
@@ -139,11 +142,21 @@ public final class AcmeRenewal implements Task.Work {
                                 now.plusSeconds(bounded),
                                 present.get(),
                                 parts.sources.random().fraction())));
+                return Optional.empty();
             } catch (AcmeFailure silent) {
                 log.info(
                         "the time to renew stays {}: {}",
                         last.get().suggestion().renew(),
                         silent.getMessage());
+                Suggestion old = last.get().suggestion();
+                if (now.isBefore(old.ask().plus(ASK))) {
+                    return Optional.empty();
+                }
+                // The next runs end well, so that the task does not stay for good with the last node that tried.
+                note(state.withSuggestion(new Suggestion(old.window(), old.renew(), now)));
+                return Optional.of("since " + old.ask()
+                        + " the authority cannot be asked whether it wants the certificate renewed early: "
+                        + silent.getMessage());
             }
         }
 
@@ -165,14 +178,17 @@ public final class AcmeRenewal implements Task.Work {
                     Secrets.withoutQuery(renewal.directory()));
             // Only an operator gives a name up: at a plain renewal, this node's settings may be the wrong ones.
             boolean isWished = wish != state.wish();
+            // No client trusts that of a staging server, so it goes in any case.
+            Predicate<KeyedChain> isFormer = former -> state.issued(former)
+                    .filter(last -> isWished || last.directory().contains("staging"))
+                    .isPresent();
             isSecondTry = false;
             state = state.beforeOrder(wish, now());
             // An open order may be older than the wish, and its key may be what is to be replaced.
             long granted = state.order().isPresent() ? state.wish() : wish;
             try (AcmeServer server = new AcmeServer(settings)) {
                 KeyedChain chain = issue(server, present);
-                for (Command command : parts.stored.succeeding(
-                        chain, former -> isWished && state.issued(former).isPresent())) {
+                for (Command command : parts.stored.succeeding(chain, isFormer)) {
                     var _ = tenure.write(command);
                 }
                 Issued issued = new Issued(renewal.directory(), chain.fingerprint(), Suggestion.first(chain, now()));
@@ -185,6 +201,7 @@ public final class AcmeRenewal implements Task.Work {
                         now(),
                         String.valueOf(failed.getMessage()),
                         failed.notBefore(),
+                        present.map(KeyedChain::ends),
                         parts.sources.random().fraction());
                 note((isSecondTry ? state.withoutOrder() : state).failed(setback, granted));
                 throw new IOException(failed.getMessage() + "; the next order is made after " + setback.next(), failed);

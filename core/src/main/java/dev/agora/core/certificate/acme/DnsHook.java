@@ -1,13 +1,14 @@
 package dev.agora.core.certificate.acme;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import org.shredzone.acme4j.challenge.Dns01Challenge;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +18,11 @@ record DnsHook(Path program) implements Proof {
     private static final Logger log = LoggerFactory.getLogger(DnsHook.class);
     private static final Duration LONGEST = Duration.ofMinutes(15);
     private static final int MOST_WORDS = 300;
+
+    /** A hook that prints in a loop would fill the disk. */
+    private static final int MOST_MEBIBYTES = 16;
+
+    private static final Duration LOOK = Duration.ofMillis(200);
 
     @Override
     public void show(List<Asked> asked) throws IOException, InterruptedException {
@@ -47,14 +53,11 @@ record DnsHook(Path program) implements Proof {
         Process process = start(said, verb, record, challenge.getDigest());
         try {
             process.getOutputStream().close();
-            boolean hasEnded = process.waitFor(LONGEST.toSeconds(), TimeUnit.SECONDS);
-            if (!hasEnded || process.exitValue() != 0) {
+            Optional<String> failure = awaitEnd(process, said);
+            if (failure.isPresent()) {
                 // It may print its credentials, and readiness shows the failure to anybody.
                 log.warn("{} has printed: {}", program, words(said));
-                throw new AcmeFailure("'" + program + " " + verb + " " + record + " …' "
-                        + (hasEnded
-                                ? "ended with " + process.exitValue()
-                                : "did not end within " + LONGEST.toMinutes() + " minutes")
+                throw new AcmeFailure("'" + program + " " + verb + " " + record + " …' " + failure.get()
                         + "; what it printed is in the log of the node that runs acme.renew");
             }
         } finally {
@@ -62,6 +65,19 @@ record DnsHook(Path program) implements Proof {
             process.destroyForcibly();
             Files.deleteIfExists(said);
         }
+    }
+
+    /** Returns how the program has failed; empty when it has not. */
+    private static Optional<String> awaitEnd(Process process, Path said) throws IOException, InterruptedException {
+        for (long left = LONGEST.dividedBy(LOOK); left > 0; left--) {
+            if (process.waitFor(LOOK)) {
+                return Optional.of("ended with " + process.exitValue()).filter(_ -> process.exitValue() != 0);
+            }
+            if (Files.size(said) >> 20 >= MOST_MEBIBYTES) {
+                return Optional.of("was ended, for it printed " + MOST_MEBIBYTES + " MiB");
+            }
+        }
+        return Optional.of("did not end within " + LONGEST.toMinutes() + " minutes");
     }
 
     private Process start(Path said, String... arguments) throws IOException {
@@ -78,7 +94,9 @@ record DnsHook(Path program) implements Proof {
     }
 
     private static String words(Path said) throws IOException {
-        String all = new String(Files.readAllBytes(said), StandardCharsets.UTF_8).strip();
-        return all.substring(Math.max(0, all.length() - MOST_WORDS));
+        try (InputStream all = Files.newInputStream(said)) {
+            all.skipNBytes(Math.max(0, Files.size(said) - MOST_WORDS));
+            return new String(all.readNBytes(MOST_WORDS), StandardCharsets.UTF_8).strip();
+        }
     }
 }

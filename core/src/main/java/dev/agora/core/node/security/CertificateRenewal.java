@@ -52,6 +52,9 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
     /** The times that the task was woken for; confined to the lane. */
     private List<Instant> wokenFor = List.of();
 
+    /** Whether the last look found a certificate for the names; confined to the lane. */
+    private boolean wasServed;
+
     /** @param publish tells the other nodes */
     CertificateRenewal(
             AcmeConfig settings,
@@ -90,7 +93,7 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
         return problem;
     }
 
-    /** Reads whether orders fail, and wakes the task when it has something to do: a certificate may not last for its period. May block. */
+    /** Reads whether orders fail, and wakes the task when it has something to do: a certificate may not last for its period, or be removed. May block. */
     void look() {
         try {
             Outlook outlook = outlook();
@@ -99,10 +102,14 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
             List<Instant> due = outlook.appointments().stream()
                     .filter(time -> !time.isAfter(now))
                     .toList();
-            if (!wokenFor.containsAll(due)) {
+            boolean isServed = shown.get().stream()
+                    .anyMatch(chain ->
+                            chain.hasAuthority() && settings.names().stream().allMatch(chain::isFor));
+            if (!wokenFor.containsAll(due) || (wasServed && !isServed)) {
                 wokenFor = due;
                 run.run();
             }
+            wasServed = isServed;
         } catch (UnavailableException unreadable) {
             log.debug("what is known of orders stays: {}", unreadable.getMessage());
         }

@@ -387,7 +387,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
             if (isOperatorsFiles || known.isEmpty()) {
                 show(CertificateRank.beside(filed.getFirst(), known, now));
             } else {
-                show(valid.isEmpty() ? known : valid);
+                show(CertificateRank.placeholdersLast(valid.isEmpty() ? known : valid));
             }
         } catch (IllegalArgumentException unusable) {
             say("the certificate before stays: " + unusable.getMessage());

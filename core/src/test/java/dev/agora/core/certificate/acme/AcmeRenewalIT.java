@@ -282,6 +282,48 @@ class AcmeRenewalIT {
     }
 
     @Test
+    void replacesTheCertificateOfAStagingServerWhateverItsNames() throws Exception {
+        run(Challenge.HTTP_01, UnaryOperator.identity(), "mail.example.org", "test.example.org");
+        noteIssued("https://staging.example/directory", Instant.now());
+
+        run(Challenge.HTTP_01, UnaryOperator.identity(), "mail.example.org");
+
+        assertThat(certificate().names()).containsExactly("mail.example.org");
+    }
+
+    @Test
+    void failsOnceTheServerCouldNotBeAskedForHours() throws Exception {
+        run(Challenge.HTTP_01, UnaryOperator.identity(), "example.org");
+        pebble.close();
+
+        noteIssued(pebble.directory(), Instant.now().minus(Duration.ofHours(5)));
+        assertThat(run(Challenge.HTTP_01, UnaryOperator.identity(), "example.org"))
+                .startsWith("the certificate is renewed after ");
+
+        noteIssued(pebble.directory(), Instant.now().minus(Duration.ofHours(7)));
+        assertThatThrownBy(() -> run(Challenge.HTTP_01, UnaryOperator.identity(), "example.org"))
+                .hasMessageContaining("cannot be asked");
+        assertThat(run(Challenge.HTTP_01, UnaryOperator.identity(), "example.org"))
+                .startsWith("the certificate is renewed after ");
+    }
+
+    private void noteIssued(String directory, Instant ask) throws IOException {
+        Suggestion times = new Suggestion(Optional.empty(), Suggestion.afterTwoThirds(certificate()), ask);
+        node.write(memory.store(memory.read()
+                .succeeded(new AcmeState.Issued(directory, certificate().fingerprint(), times), 0)));
+    }
+
+    @Test
+    void endsAHookThatPrintsInALoop() throws Exception {
+        Files.writeString(
+                pebble.dnsHook(),
+                "#!/bin/sh\n[ $1 = cleanup ] && exit\nhead -c 20000000 /dev/zero | tr '\\0' y\nsleep 100\n");
+
+        assertThatThrownBy(() -> run(Challenge.DNS_01, UnaryOperator.identity(), "example.org"))
+                .hasMessageContaining("printed 16 MiB");
+    }
+
+    @Test
     void givesEachOrderTwoTries() throws Exception {
         Files.writeString(pebble.dnsHook(), "#!/bin/sh\nexit 3\n");
         Setback over = new Setback(1, Instant.EPOCH, Instant.EPOCH, "no answer");

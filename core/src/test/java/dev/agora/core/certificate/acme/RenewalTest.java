@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When a certificate is ordered. */
 class RenewalTest {
@@ -82,7 +84,7 @@ class RenewalTest {
     void waitsAfterFailuresFromAnHourToADayUnlessSomebodyWishesOne() {
         Optional<Setback> setback = Optional.empty();
         for (int hours : List.of(1, 2, 4, 8, 16, 24, 24)) {
-            setback = Optional.of(Setback.after(setback, NOW, "no", Optional.empty(), 0.5));
+            setback = Optional.of(Setback.after(setback, NOW, "no", Optional.empty(), Optional.empty(), 0.5));
             assertThat(setback.get().next()).isEqualTo(NOW.plus(Duration.ofHours(hours)));
         }
         AcmeState state = AcmeState.NONE.failed(setback.get(), 3);
@@ -94,9 +96,20 @@ class RenewalTest {
         assertThat(renewal.decide(Optional.empty(), state, 4, NOW)).isInstanceOf(Decision.Order.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"240, 24", "16, 4", "2, 1", "-2, 1", "-16, 4", "-240, 24"})
+    void triesMoreOftenAroundTheExpiry(int hoursLeft, int pause) {
+        Optional<Setback> many = Optional.of(new Setback(9, NOW, NOW, "no"));
+        Optional<Instant> expiry = Optional.of(NOW.plus(Duration.ofHours(hoursLeft)));
+
+        assertThat(Setback.after(many, NOW, "no", Optional.empty(), expiry, 0.5).next())
+                .isEqualTo(NOW.plus(Duration.ofHours(pause)));
+    }
+
     @Test
     void ignoresAFailureOfWhenClocksWereYearsAhead() {
-        Setback setback = Setback.after(Optional.empty(), NOW.plus(DAY.multipliedBy(3650)), "no", Optional.empty(), 0);
+        Setback setback = Setback.after(
+                Optional.empty(), NOW.plus(DAY.multipliedBy(3650)), "no", Optional.empty(), Optional.empty(), 0);
 
         assertThat(renewal.decide(Optional.empty(), AcmeState.NONE.failed(setback, 0), 0, NOW))
                 .isInstanceOf(Decision.Order.class);
@@ -104,7 +117,7 @@ class RenewalTest {
 
     @Test
     void repeatsAFailedOrderAlsoWhileTheCertificateIsYoung() {
-        Setback setback = Setback.after(Optional.empty(), NOW, "no", Optional.empty(), 0.5);
+        Setback setback = Setback.after(Optional.empty(), NOW, "no", Optional.empty(), Optional.empty(), 0.5);
         AcmeState state = issued(HERE, Suggestion.first(fitting, NOW)).failed(setback, 1);
 
         assertThat(renewal.decide(Optional.of(fitting), state, 1, setback.next()))
@@ -113,7 +126,8 @@ class RenewalTest {
 
     @Test
     void waitsAlsoWhenTheServerAsksForAMonth() {
-        Setback setback = Setback.after(Optional.empty(), NOW, "busy", Optional.of(NOW.plus(DAY.multipliedBy(30))), 0);
+        Setback setback = Setback.after(
+                Optional.empty(), NOW, "busy", Optional.of(NOW.plus(DAY.multipliedBy(30))), Optional.empty(), 0);
 
         assertThat(setback.holds(NOW.plusSeconds(1))).isTrue();
     }
@@ -122,13 +136,13 @@ class RenewalTest {
     void waitsForAsLongAsTheServerWantsAndNeverComesAtTheSameMomentAsOthers() {
         Instant nextWeek = NOW.plus(DAY.multipliedBy(7));
 
-        assertThat(Setback.after(Optional.empty(), NOW, "busy", Optional.of(nextWeek), 0)
+        assertThat(Setback.after(Optional.empty(), NOW, "busy", Optional.of(nextWeek), Optional.empty(), 0)
                         .next())
                 .isEqualTo(nextWeek);
-        assertThat(Setback.after(Optional.empty(), NOW, "no", Optional.empty(), 0)
+        assertThat(Setback.after(Optional.empty(), NOW, "no", Optional.empty(), Optional.empty(), 0)
                         .next())
                 .isEqualTo(NOW.plus(Duration.ofMinutes(54)));
-        assertThat(Setback.after(Optional.empty(), NOW, "no", Optional.of(NOW), 1)
+        assertThat(Setback.after(Optional.empty(), NOW, "no", Optional.of(NOW), Optional.empty(), 1)
                         .next())
                 .isEqualTo(NOW.plus(Duration.ofMinutes(66)));
     }

@@ -3,6 +3,7 @@ package dev.agora.core.node.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.certificate.KeyedChain;
+import dev.agora.core.certificate.TestChain;
 import dev.agora.core.certificate.acme.AcmeMemory;
 import dev.agora.core.certificate.acme.TestAcme;
 import dev.agora.core.config.AcmeConfig;
@@ -17,6 +18,7 @@ import dev.agora.core.wireformat.certificate.AcmeIssuedRow;
 import dev.agora.core.wireformat.certificate.AcmeRow;
 import dev.agora.spi.TlsMaterial;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -66,6 +68,25 @@ class CertificateRenewalTest {
             renewAt(node, 1);
             renewal.look();
             renewal.look();
+            assertThat(runs).hasValue(1);
+        }
+    }
+
+    @Test
+    void wakesTheTaskOnceWhenTheCertificateIsRemoved(@TempDir Path folder) {
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            AtomicInteger runs = new AtomicInteger();
+            List<KeyedChain> shown = new ArrayList<>(List.of(TestChain.trusted("mail.example.org")));
+            AcmeConfig settings = TestAcme.settings("https://acme.example/directory", "mail.example.org");
+            var renewal = new CertificateRenewal(settings, TestAcme.parts(node), () -> shown, node.writer, _ -> {});
+            renewal.wakeBy(runs::incrementAndGet);
+            renewal.look();
+            assertThat(runs).hasValue(0);
+
+            shown.set(0, SHOWN);
+            renewal.look();
+            renewal.look();
+
             assertThat(runs).hasValue(1);
         }
     }
