@@ -52,7 +52,10 @@ public final class ApiPage {
             The replicated log compares the state and makes the change in one step. Of two calls that change the same state, one passes, on whichever nodes they are made
             ([ADR 63](adr/0063-the-log-compares-the-state-that-an-administrator-saw.md)). A coordinator that is being switched is in no state that a call can name.
 
-            Blocks are the exception, because they also work without a majority: the node that is called compares their state. Two nodes that have not yet heard of each other's
+            Over HTTP, a change of accounts or app passwords is also refused with `stateMismatch` when the caller's own account has changed since her call began, and nobody can demote, disable or delete
+            her own ([ADR 141](adr/0141-a-change-depends-on-its-requester.md)). `x:Account/delete` always depends on the state that it finds: disable an account that keeps changing, then delete it.
+
+            The log does not compare the state of blocks, because they also work without a majority: the node that is called does. Two nodes that have not yet heard of each other's
             change both pass it, and the later change wins on all nodes.
             """;
 

@@ -8,6 +8,7 @@ import dev.agora.core.model.LinearText;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Reason;
+import dev.agora.core.store.AccountState;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.StoredAccount;
@@ -78,7 +79,13 @@ public final class AccountEditor {
 
     /** Deletes the account with its mail. Its sessions end on all nodes. */
     public WriteResult<AccountId> delete() {
-        return change(_ -> new Command.DeleteAccount(address));
+        if (expected != null) {
+            return change(_ -> new Command.DeleteAccount(address));
+        }
+        // By the time that the log applies the command, the address may be an alias of another account.
+        return accounts.find(address)
+                .map(account -> accounts.store().read(reads -> AccountState.of(reads, account)))
+                .then(state -> ifInState(state.value()).delete());
     }
 
     private WriteResult<AccountId> change(Function<AccountId, Command> command) {
@@ -93,6 +100,7 @@ public final class AccountEditor {
     }
 
     private CommitOutcome<Applied> write(Command command) {
-        return writer.write(expected == null ? command : new Command.IfAccountInState(address, expected, command));
+        return writer.write(
+                Requester.guard(expected == null ? command : new Command.IfAccountInState(address, expected, command)));
     }
 }

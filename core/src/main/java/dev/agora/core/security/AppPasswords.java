@@ -90,6 +90,6 @@ public record AppPasswords(Store store, OperationWriter writer, Sources sources)
 
     private <T> WriteResult<T> write(AccountId account, ObjectChange change, T value) {
         Command command = new Command.SetObjects(account, ObjectKind.APP_PASSWORD, List.of(change));
-        return Writes.answer(writer.write(command), _ -> value);
+        return Writes.answer(writer.write(Requester.guard(command)), _ -> value);
     }
 }

@@ -36,8 +36,8 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
 
     /** Creates an account with an INBOX; {@code address} is {@code user@domain}. */
     public WriteResult<AccountId> add(String address, String password) {
-        Function<String, WriteResult<AccountId>> create =
-                hash -> answer(writer.write(new Command.CreateAccount(LinearText.lower(address), hash)));
+        Function<String, WriteResult<AccountId>> create = hash ->
+                answer(writer.write(Requester.guard(new Command.CreateAccount(LinearText.lower(address), hash))));
         return refusal(address, "").orElseGet(() -> withHash(password, create));
     }
 
@@ -75,6 +75,18 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
     /** The account with this address. An alias is refused, here and by {@link #edit} and {@link #share}: see {@link NamedAccounts}. */
     public WriteResult<StoredAccount> find(String address) {
         return new NamedAccounts(store, writer).find(address);
+    }
+
+    /** An account as an administrator who asks for changes, as far as this node knows it; empty when there is none. */
+    public Optional<Requester> requester(AccountId id) {
+        return store.read(reads ->
+                reads.account(id).map(account -> new Requester(account.address(), AccountState.of(reads, account))));
+    }
+
+    /** Whether the account of a requester still has her state, as far as this node knows. */
+    public boolean isUnchanged(Requester requester) {
+        return store.read(reads -> reads.account(requester.address()).map(account -> AccountState.of(reads, account)))
+                .equals(Optional.of(requester.state()));
     }
 
     /** The role of an account, as far as this node knows; none when there is no such account. */

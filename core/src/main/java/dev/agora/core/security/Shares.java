@@ -43,7 +43,7 @@ record Shares(Store store, OperationWriter writer) {
         // Calls that ran at the same time have each stored a share.
         present.stream().skip(1).forEach(id -> changes.add(new ObjectChange(id, Optional.empty())));
         Command change = new Command.SetObjects(user.id(), ObjectKind.SHARED_ACCOUNT, changes);
-        return Writes.answer(writer.write(change), Shares::firstRefusal)
+        return Writes.answer(writer.write(Requester.guard(change)), Shares::firstRefusal)
                 .then(done -> done.value()
                         .filter(_ -> value.isPresent()) // A share that another call has just ended is ended.
                         .<WriteResult<AccountId>>map(refused -> new WriteResult.Refused<>(

@@ -13,6 +13,7 @@ import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.security.AddressRange;
 import dev.agora.core.security.AdminRole;
+import dev.agora.core.security.Requester;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Capability;
@@ -21,16 +22,31 @@ import dev.agora.core.wire.jmap.call.JmapProcessor;
 import dev.agora.core.wire.jmap.call.JmapRequest;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
+import dev.agora.core.wire.jmap.call.User;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Carries out the commands of the administration as methods of JMAP. Safe for all threads; blocks. */
 public final class AdminApi {
     private static final String NO_RIGHT = "the right to do this has ended, or this node cannot confirm it";
     private static final String STOPS = "the node stops; whether it was done is not known";
+
+    /** What a command reports on its way goes to nobody: who waits for the answer may ask beside how far it is. */
+    private static final AdminSink NOBODY = new AdminSink() {
+        @Override
+        public boolean send(JsonNode item) {
+            return true;
+        }
+
+        @Override
+        public void awaitClosed() {
+            throw new IllegalStateException("this answer comes at once and has no reader to wait for");
+        }
+    };
 
     private final JmapProcessor processor;
 
@@ -52,16 +68,16 @@ public final class AdminApi {
         this.processor = new JmapProcessor(mail, methods, Room.ADMINISTRATORS, (_, _) -> true);
     }
 
-    private static AdminStream work(AdminMethod method, AdminServer.Commands commands) {
+    private static Work work(AdminMethod method, AdminServer.Commands commands) {
         AdminStream stream = commands.streams().get(method.wireName());
         if (stream != null) {
-            return stream;
+            return (arguments, _) -> stream.stream(arguments, NOBODY);
         }
         var handler = commands.handlers().get(method.wireName());
         if (handler == null) {
             throw new IllegalStateException(method.wireName() + " has no handler");
         }
-        return (arguments, _) -> handler.handle(arguments);
+        return (arguments, requester) -> requester.call(() -> handler.handle(arguments));
     }
 
     /** Whether a request has calls that viewers may not make. */
@@ -91,33 +107,24 @@ public final class AdminApi {
         return processor.checkingBy((_, _) -> !hasExpired.getAsBoolean()).process(request, who.user(), true);
     }
 
-    /** One command. What it reports on its way goes to nobody: who waits for the answer may ask beside how far it is. */
-    private record Call(AdminMethod method, AdminStream work, SignIn signIn, AdminTrail trail, BooleanSupplier isBehind)
+    /** What a command does. */
+    private interface Work {
+        JsonNode carryOut(JsonNode arguments, Requester requester) throws AdminException, InterruptedException;
+    }
+
+    /** One command. */
+    private record Call(AdminMethod method, Work work, SignIn signIn, AdminTrail trail, BooleanSupplier isBehind)
             implements JmapMethod.Answer {
-        private static final AdminSink NOBODY = new AdminSink() {
-            @Override
-            public boolean send(JsonNode item) {
-                return true;
-            }
-
-            @Override
-            public void awaitClosed() {
-                throw new IllegalStateException("this answer comes at once and has no reader to wait for");
-            }
-        };
-
         @Override
         public ObjectNode call(Arguments arguments, CallContext context) {
             // The sender can make a request last for minutes, so the rights that it began with prove nothing.
-            boolean isAllowed = method.access() == Access.CHANGE
-                    ? !isBehind.getAsBoolean() && signIn.role(context.user()) == AdminRole.ADMIN
-                    : signIn.role(context.user()) != AdminRole.NONE;
-            if (!isAllowed) {
+            Optional<Requester> requester = requester(context.user());
+            if (requester.isEmpty()) {
                 tell(arguments, context, Optional.of(NO_RIGHT));
                 throw new MethodError("forbidden", NO_RIGHT);
             }
             try {
-                JsonNode result = work.stream(arguments.json(), NOBODY);
+                JsonNode result = work.carryOut(arguments.json(), requester.get());
                 tell(arguments, context, AdminTrail.refusalIn(result));
                 if (result instanceof ObjectNode object) {
                     return object;
@@ -134,6 +141,13 @@ public final class AdminApi {
                 tell(arguments, context, Optional.of("it failed, and may have been done in part"));
                 throw failed;
             }
+        }
+
+        private Optional<Requester> requester(User user) {
+            if (method.access() == Access.READ) {
+                return signIn.requester(user, Set.of(AdminRole.ADMIN, AdminRole.VIEWER));
+            }
+            return isBehind.getAsBoolean() ? Optional.empty() : signIn.requester(user, Set.of(AdminRole.ADMIN));
         }
 
         private void tell(Arguments arguments, CallContext context, Optional<String> refusal) {

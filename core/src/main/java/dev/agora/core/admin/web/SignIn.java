@@ -13,6 +13,8 @@ import dev.agora.core.security.AppSecret;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.EndedSessions;
+import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.security.Requester;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.http.HttpRequest;
 import dev.agora.core.wire.jmap.Login;
@@ -23,7 +25,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -40,7 +42,7 @@ public final class SignIn {
     private final Authenticator authenticator;
     private final AccessTokens tokens;
     private final EndedSessions ended;
-    private final Function<AccountId, AdminRole> roles;
+    private final ReplicatedAccounts accounts;
     private final Supplier<String> cluster;
     private final Login login;
     /** The links that this process made and nobody has used. No other node knows them, so a link works once in the cluster. */
@@ -54,12 +56,12 @@ public final class SignIn {
             Authenticator authenticator,
             AccessTokens tokens,
             EndedSessions ended,
-            Function<AccountId, AdminRole> roles,
+            ReplicatedAccounts accounts,
             Supplier<String> cluster) {
         this.authenticator = authenticator;
         this.tokens = tokens;
         this.ended = ended;
-        this.roles = roles;
+        this.accounts = accounts;
         this.cluster = cluster;
         this.login = new Login(authenticator, tokens);
     }
@@ -122,10 +124,20 @@ public final class SignIn {
     AdminRole role(User user) {
         try {
             return authenticator.recognize(user.account(), user.credential()) instanceof LoginOutcome.Accepted
-                    ? roles.apply(user.account())
+                    ? accounts.role(user.account())
                     : AdminRole.NONE;
         } catch (UnavailableException unknown) {
             return AdminRole.NONE;
+        }
+    }
+
+    /** Who asks for a call that needs one of these roles; empty when she has none of them by now, or this node cannot tell. */
+    Optional<Requester> requester(User user, Set<AdminRole> allowed) {
+        try {
+            // The state is read first: if the right ends after that, the state is out of date.
+            return accounts.requester(user.account()).filter(_ -> allowed.contains(role(user)));
+        } catch (UnavailableException unknown) {
+            return Optional.empty();
         }
     }
 
@@ -179,7 +191,7 @@ public final class SignIn {
         if (AppSecret.isCredential(user.credential())) {
             throw RequestError.http(403, "an app password is for mail alone: sign in with the account's own password");
         }
-        AdminRole role = roles.apply(user.account());
+        AdminRole role = accounts.role(user.account());
         if (role == AdminRole.NONE) {
             throw RequestError.http(
                     403,

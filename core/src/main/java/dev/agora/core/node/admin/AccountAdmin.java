@@ -8,10 +8,12 @@ import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.StateCheck;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.security.AccountEditor;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.security.Requester;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +27,13 @@ record AccountAdmin(ReplicatedAccounts accounts) {
         return Map.of(
                 "x:Account/add", this::add,
                 "x:Account/setPassword", arguments -> account(edit(arguments).setPassword(password(arguments))),
-                "x:Account/disable", arguments -> account(edit(arguments).setEnabled(false)),
+                "x:Account/disable", arguments -> account(editAnother(arguments).setEnabled(false)),
                 "x:Account/enable", arguments -> account(edit(arguments).setEnabled(true)),
                 "x:Account/setQuota", this::quota,
                 "x:Account/setAlias", this::alias,
                 "x:Account/share", this::share,
                 "x:Account/setRole", this::role,
-                "x:Account/delete", arguments -> account(edit(arguments).delete()));
+                "x:Account/delete", arguments -> account(editAnother(arguments).delete()));
     }
 
     /** The new password of an account. @throws AdminException when it is short and {@code force} is not true */
@@ -115,7 +117,18 @@ record AccountAdmin(ReplicatedAccounts accounts) {
         String word = AdminHandler.required(arguments, "role");
         AdminRole role = AdminRole.of(word)
                 .orElseThrow(() -> new AdminException("'" + word + "' is no role: give admin, viewer or none"));
-        return account(edit(arguments).setRole(role));
+        return account((role == AdminRole.ADMIN ? edit(arguments) : editAnother(arguments)).setRole(role));
+    }
+
+    /** Since nobody dismisses herself, and each change needs its requester's right, one administrator always remains. */
+    private AccountEditor editAnother(JsonNode arguments) throws AdminException {
+        String address = LinearText.lower(AdminHandler.required(arguments, "address"));
+        if (Requester.present().filter(who -> who.address().equals(address)).isPresent()) {
+            throw new AdminException(
+                    address
+                            + " is your own account, and you would lock yourself out: ask another administrator, or use the command line of a node");
+        }
+        return edit(arguments);
     }
 
     private AccountEditor edit(JsonNode arguments) throws AdminException {

@@ -96,7 +96,7 @@ public final class Administration {
                 parts.security.authenticator(),
                 parts.security.tokens(),
                 new EndedSessions(parts.replication.served(), parts.writer, parts.replication.clock()),
-                parts.accounts::role,
+                parts.accounts,
                 this::cluster);
         AdminServer.Commands commands = commands(trail, signIn, sources);
         Supplier<List<HealthCheck>> health = parts.status::checks;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.admin.StateCheck;
 import dev.agora.core.admin.web.SignIn;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.security.AccessTokens;
@@ -11,6 +12,7 @@ import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.security.Requester;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -39,8 +41,18 @@ public record TokenAdmin(
                 .address();
         boolean isForAdministration = arguments.path("admin").asBoolean();
         LoginOutcome.Accepted user = isForAdministration ? vouchWithRole(address) : vouch(address);
+        requireUnchangedRequester();
         Use use = isForAdministration ? Use.ADMINISTRATION : Use.PROGRAM;
         return JSON.textNode(tokens.issue(user.account(), user.credential(), use, validity));
+    }
+
+    /** A token is not in the log. Without this, whoever asks while her password is changed would get one that lasts as long as the new password. */
+    private void requireUnchangedRequester() throws AdminException {
+        Optional<Requester> asking = Requester.present();
+        if (asking.isPresent() && !accounts.isUnchanged(asking.get())) {
+            throw StateCheck.mismatch(
+                    "somebody else has changed the account " + asking.get().address() + " meanwhile");
+        }
     }
 
     /**

@@ -188,6 +188,19 @@ final class AdminSiteTest extends OnAdminSite {
         assertThat(calls).hasSize(2).last().asString().startsWith(ADMIN + " x:Account/setRole refused");
     }
 
+    @Test
+    void letsNoCallUndoTheDismissalOfItsCaller() throws Exception {
+        duringVerify = () -> {
+            takeAway("role", ADMIN, AdminRole.NONE);
+            var _ = node.accounts.edit(ADMIN).setRole(AdminRole.ADMIN);
+        };
+        String cookie = signIn(ADMIN);
+
+        assertThat(api(cookie, calling("x:Cluster/verify")).statusCode()).isEqualTo(200);
+
+        assertThat(api(cookie, calling("x:Cluster/get")).statusCode()).isEqualTo(403);
+    }
+
     private void takeAway(String lost, String address, AdminRole left) {
         var _ = switch (lost) {
             case "password" -> node.accounts.edit(address).setPassword("another password");
@@ -221,7 +234,7 @@ final class AdminSiteTest extends OnAdminSite {
     @Test
     void refusesTheLinkOfAnotherNodeOrAnEarlierStart() throws Exception {
         LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.logins.vouch(ADMIN);
-        SignIn other = new SignIn(node.logins, tokens, ended, node.accounts::role, () -> "test");
+        SignIn other = new SignIn(node.logins, tokens, ended, node.accounts, () -> "test");
         String link = "{\"link\":\"" + other.link(ada.account(), ada.credential()) + "\"}";
 
         HttpResponse<String> answer = send("POST", "/session", link, "Origin", site);

@@ -92,7 +92,7 @@ abstract class OnAdminSite {
             return JsonNodeFactory.instance.objectNode();
         });
         ended = new EndedSessions(node.store, node.writer, WallClock.system());
-        signIn = new SignIn(node.logins, tokens, ended, node.accounts::role, () -> "test");
+        signIn = new SignIn(node.logins, tokens, ended, node.accounts, () -> "test");
         AdminSite service = new AdminSite(
                 new HealthService(List::of),
                 signIn,

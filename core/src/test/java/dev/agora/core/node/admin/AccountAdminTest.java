@@ -21,6 +21,7 @@ import dev.agora.core.security.AccountEditor;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.AppPasswords;
 import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.security.Requester;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import java.math.BigInteger;
@@ -282,6 +283,54 @@ class AccountAdminTest {
 
         await().until(() -> answers.size() == 2);
         assertThat(answers).containsExactlyInAnyOrder("quota " + ada().quota(), "stateMismatch");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"disable", "delete", "setRole"})
+    void letsNobodyLockHerselfOut(String method) throws AdminException {
+        Requester ada = node.accounts.requester(ada().id()).orElseThrow();
+        ObjectNode own = read().put("address", "Ada@example.org").put("role", "viewer");
+
+        assertThatThrownBy(() -> ada.call(() -> call(method, own))).hasMessageContaining("your own account");
+
+        assertThat(ada().state()).isEqualTo(ada.state());
+        assertThat(node.accounts
+                        .requester(addBob())
+                        .orElseThrow()
+                        .call(() -> call(method, own))
+                        .has("id"))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"add, eve", "setPassword, bob", "enable, bob", "setRole, bob", "share, ada", "delete, ada"})
+    void changesNothingForARequesterWhoseAccountHasChanged(String method, String user) throws AdminException {
+        Requester bob = node.accounts.requester(addBob()).orElseThrow();
+        node.accounts.edit(bob.address()).setEnabled(false);
+        ObjectNode arguments = read().put("address", user + "@example.org")
+                .put("with", bob.address())
+                .put("sharing", "READ");
+        arguments.remove("ifInState");
+        var before = node.accounts.list(Listing.Request.FIRST).rows();
+
+        assertThatThrownBy(() -> bob.call(() -> call(method, arguments)))
+                .hasMessageContaining("has changed the account bob@");
+
+        assertThat(node.accounts.list(Listing.Request.FIRST).rows()).isEqualTo(before);
+    }
+
+    @Test
+    void deletesNoAccountWhoseAliasTheAddressBecomesMeanwhile() throws AdminException {
+        var _ = addBob();
+        node.log.before(Command.class, () -> {
+            node.log.commitElsewhere(new Command.DeleteAccount(ADA));
+            node.log.commitElsewhere(new Command.SetAlias("bob@example.org", ADA, true));
+        });
+
+        assertThatThrownBy(() -> call("delete", given("unused").put("address", ADA)))
+                .hasMessageContaining("meanwhile");
+
+        assertThat(node.accounts.list(Listing.Request.FIRST).rows()).hasSize(1);
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.EndedSessions;
+import dev.agora.core.security.Requester;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -61,6 +62,18 @@ final class TokenAdminTest {
     }
 
     @Test
+    void refusesATokenToWhoeverAskedWithTheFormerPassword() throws AdminException {
+        Requester thief = node.accounts
+                .requester(((LoginOutcome.Accepted) node.logins.vouch(ADA)).account())
+                .orElseThrow();
+        assertThat(uses(thief.call(() -> issue(false)))).containsExactly(Use.PROGRAM);
+
+        node.accounts.edit(ADA).setPassword("another password");
+
+        assertThatThrownBy(() -> thief.call(() -> issue(false))).hasMessageContaining("has changed the account " + ADA);
+    }
+
+    @Test
     void refusesATokenForAnAlias() {
         node.accounts.edit(ADA).setAlias("info@example.org", true);
 
@@ -90,7 +103,7 @@ final class TokenAdminTest {
                 node.logins,
                 tokens,
                 new EndedSessions(node.store, node.writer, WallClock.system()),
-                node.accounts::role,
+                node.accounts,
                 () -> "test");
         return new TokenAdmin(node.accounts, tokens, signIn, () -> Optional.of("http://localhost/"));
     }
