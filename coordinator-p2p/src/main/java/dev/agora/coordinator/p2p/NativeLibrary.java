@@ -92,7 +92,8 @@ final class NativeLibrary {
         try {
             return new ZenohNative(file);
         } catch (IllegalArgumentException | IllegalCallerException | UnsatisfiedLinkError e) {
-            throw failure("the library " + file + " could not be loaded: " + e.getMessage(), e);
+            String needs = " could not be loaded (it needs glibc 2.34, libgcc_s and a folder without noexec): ";
+            throw failure("the library " + file + needs + e.getMessage(), e);
         }
     }
 

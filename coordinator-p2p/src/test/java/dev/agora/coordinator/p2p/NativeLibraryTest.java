@@ -34,7 +34,7 @@ class NativeLibraryTest {
         Path file = Files.writeString(folder.resolve("text.so"), "no library");
         assertThatThrownBy(() -> NativeLibrary.bind(file))
                 .isInstanceOf(CoordinatorException.class)
-                .hasMessageContaining("text.so");
+                .hasMessageContainingAll("text.so", "glibc", "noexec");
     }
 
     @Test
