@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -74,7 +75,9 @@ public final class BlobFiles {
     private volatile BooleanSupplier isShort = () -> false;
 
     private final AtomicLong names = new AtomicLong();
-    private final AtomicLong sweptFolders = new AtomicLong();
+
+    /** Each process begins at another folder, for it may end before its sweeps have gone round. */
+    private final AtomicLong sweptFolders;
 
     /** Whether files were damaged when they were read last. */
     private final Cache<BlobId, Verdict> verdicts = Caches.builder()
@@ -95,6 +98,7 @@ public final class BlobFiles {
         this.root = root;
         this.temporary = root.resolve("tmp");
         this.ticker = ticker;
+        this.sweptFolders = new AtomicLong(TimeUnit.NANOSECONDS.toMillis(ticker.nanos()));
         this.started = ticker.nanos();
         this.pins = new Pins(ticker);
     }
