@@ -61,6 +61,7 @@ final class AdminDismissed implements Fault {
         } finally {
             scene.network().heal();
         }
+        leader.ask("x:Account/delete", eve()); // The next run has the same cluster.
     }
 
     private static ObjectNode eve() {
