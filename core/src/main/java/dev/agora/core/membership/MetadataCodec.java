@@ -63,6 +63,7 @@ final class MetadataCodec {
                 .setCoordinator(record(metadata.coordinator()))
                 .setShortOfSpace(metadata.isShortOfSpace())
                 .setBehind(metadata.isBehind())
+                .setFetching(metadata.isFetching())
                 .setWithoutAccounts(metadata.isWithoutAccounts())
                 .setStarting(metadata.isStarting());
         metadata.keys().accepted().forEach(key -> description.addClusterKeys(key.value()));
@@ -106,6 +107,7 @@ final class MetadataCodec {
                     report(description.getCoordinatorReport()),
                     description.getShortOfSpace(),
                     description.getBehind(),
+                    description.getFetching(),
                     description.getWithoutAccounts(),
                     description.getStarting(),
                     new KeyReport(

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param coordinatorReport how far it is with the cluster's coordinator
  * @param isShortOfSpace whether its disk has too little room for new mail
  * @param isBehind whether its replica has for some seconds lacked what others have applied, as while it copies the data
+ * @param isFetching whether its replica still fetches large messages that it has missed
  * @param isWithoutAccounts whether its replica has never had an account
  * @param isStarting whether this process has yet to open its ports for clients
  * @param keys which cluster keys it has
@@ -43,6 +44,7 @@ public record NodeMetadata(
         CoordinatorReport coordinatorReport,
         boolean isShortOfSpace,
         boolean isBehind,
+        boolean isFetching,
         boolean isWithoutAccounts,
         boolean isStarting,
         KeyReport keys) {
@@ -74,6 +76,7 @@ public record NodeMetadata(
                 0,
                 CoordinatorState.STARTING,
                 CoordinatorReport.NONE,
+                false,
                 false,
                 false,
                 false,
@@ -118,30 +121,36 @@ public record NodeMetadata(
 
     /** The same with another state of the disk. */
     public NodeMetadata withShortOfSpace(boolean now) {
-        return with(now, isBehind, isWithoutAccounts, isStarting, keys);
+        return with(now, isBehind, isFetching, isWithoutAccounts, isStarting, keys);
     }
 
     /** The same with another state of the replica. */
     public NodeMetadata withBehind(boolean now) {
-        return with(isShortOfSpace, now, isWithoutAccounts, isStarting, keys);
+        return with(isShortOfSpace, now, isFetching, isWithoutAccounts, isStarting, keys);
+    }
+
+    /** The same with or without a backlog of large messages. */
+    public NodeMetadata withFetching(boolean now) {
+        return with(isShortOfSpace, isBehind, now, isWithoutAccounts, isStarting, keys);
     }
 
     /** The same with or without accounts. */
     public NodeMetadata withoutAccounts(boolean now) {
-        return with(isShortOfSpace, isBehind, now, isStarting, keys);
+        return with(isShortOfSpace, isBehind, isFetching, now, isStarting, keys);
     }
 
     /** The same before or after its ports for clients were opened. */
     public NodeMetadata withStarting(boolean now) {
-        return with(isShortOfSpace, isBehind, isWithoutAccounts, now, keys);
+        return with(isShortOfSpace, isBehind, isFetching, isWithoutAccounts, now, keys);
     }
 
     /** The same with other cluster keys. */
     public NodeMetadata withKeys(KeyReport now) {
-        return with(isShortOfSpace, isBehind, isWithoutAccounts, isStarting, now);
+        return with(isShortOfSpace, isBehind, isFetching, isWithoutAccounts, isStarting, now);
     }
 
-    private NodeMetadata with(boolean isShort, boolean lags, boolean isEmpty, boolean starts, KeyReport keyReport) {
+    private NodeMetadata with(
+            boolean isShort, boolean lags, boolean fetches, boolean isEmpty, boolean starts, KeyReport keyReport) {
         return new NodeMetadata(
                 rpc,
                 bus,
@@ -157,6 +166,7 @@ public record NodeMetadata(
                 coordinatorReport,
                 isShort,
                 lags,
+                fetches,
                 isEmpty,
                 starts,
                 keyReport);
@@ -185,6 +195,7 @@ public record NodeMetadata(
                 report,
                 isShortOfSpace,
                 isBehind,
+                isFetching,
                 isWithoutAccounts,
                 isStarting,
                 keys);

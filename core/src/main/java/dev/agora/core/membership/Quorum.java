@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param live voters that are alive and hold a replica
  * @param needed the majority; 0 while no voters are known
- * @param spare voters that may still fail before no majority keeps up and has room for mail; below 0 when that is so already
+ * @param spare voters that may still fail before no majority keeps up, has room for mail and has all large messages; below 0 when no mail is taken
  */
 public record Quorum(int live, int needed, int spare) {
     /** Counts by what the members say of themselves. */
@@ -23,17 +23,21 @@ public record Quorum(int live, int needed, int spare) {
                 .toList();
         int unable = (int) live.stream().filter(Quorum::isUnable).count();
         int needed = voters.isEmpty() ? 0 : voters.size() / 2 + 1;
-        return new Quorum(live.size(), needed, live.size() - unable - needed);
+        int spare = live.size() - unable - needed;
+        int fetching = (int) live.stream()
+                .filter(voter -> voter.isFetching() && !isUnable(voter))
+                .count();
+        return new Quorum(live.size(), needed, spare <= 0 ? spare : Math.max(0, spare - fetching));
     }
 
     /** That this node is the only voter while others wait for their vote, as after a recovery; empty otherwise. */
     public static Optional<String> singleCopy(List<NodeId> voters, MembershipView view) {
-        long wouldVote = view.members().stream()
-                .filter(member -> member.state().isLive() && member.metadata().replica() == ReplicaKind.VOTER)
-                .count();
+        boolean anotherWouldVote =
+                view.livePeers().stream().anyMatch(member -> member.metadata().replica() == ReplicaKind.VOTER);
         return Optional.of(
                         "new mail is on this node's disk alone until another node has copied the data and votes; if that is too little, let the MTA hold its queue")
-                .filter(_ -> wouldVote > 1 && voters.equals(List.of(view.self().id())));
+                .filter(_ ->
+                        anotherWouldVote && voters.equals(List.of(view.self().id())));
     }
 
     /** A node gossips before it has opened its store, and cannot report a lag until then. */

@@ -106,11 +106,18 @@ final class GroupKeeper {
         }
         GroupPlan present = group.members(division);
         Set<NodeId> live = live(present);
-        List<Founder> overdue = dead.overdue(present.voters(), live, ticker.nanos());
+        List<NodeId> miscast = present.miscast(kinds());
+        Set<NodeId> notAway = new HashSet<>(live);
+        notAway.addAll(miscast); // A voter that runs as a front end now may be needed for its files.
+        List<Founder> overdue = dead.overdue(present.voters(), notAway, ticker.nanos());
         if (aim != null) {
             return;
         }
-        present.miscast(kinds()).ifPresent(node -> recast(replica.get(), division, present, node));
+        for (NodeId node : miscast) {
+            if (recast(replica.get(), division, present, node)) {
+                break;
+            }
+        }
         if (overdue.isEmpty()) {
             return;
         }
@@ -124,16 +131,21 @@ final class GroupKeeper {
         });
     }
 
-    /** Takes a node out of the group; a read-only replica then asks to come in without a vote. */
-    private void recast(ClusterEpoch replica, RaftServer.Division division, GroupPlan present, NodeId node) {
-        present.without(node, live(present)).ifPresent(plan -> {
-            if (node.equals(directory.identity().node())) {
-                var _ = handOver(replica, division, plan);
-            } else if (lacksData(node).isEmpty() && lacksEntries(division, plan).isEmpty()) {
-                log.info("node {} has another cluster.replica than before, and leaves the group", node);
-                change(replica, present, plan);
-            }
-        });
+    /** Takes a node out of the group; a read-only replica then asks to come in without a vote. Returns false when the others cannot do without it yet. */
+    private boolean recast(ClusterEpoch replica, RaftServer.Division division, GroupPlan present, NodeId node) {
+        Optional<GroupPlan> plan = present.without(node, live(present));
+        if (plan.isEmpty()) {
+            return false;
+        }
+        if (node.equals(directory.identity().node())) {
+            return handOver(replica, division, plan.get()).isPresent();
+        }
+        if (delay(division, node, plan.get()).isPresent()) {
+            return false;
+        }
+        log.info("node {} has another cluster.replica than before, and leaves the group", node);
+        change(replica, present, plan.get());
+        return true;
     }
 
     private Map<NodeId, ReplicaKind> kinds() {
@@ -279,12 +291,16 @@ final class GroupKeeper {
                     : reply(JoinAnswer.Kind.REFUSED, lack);
         }
         if (node.equals(directory.identity().node())) {
-            return handOver(replica.get(), division, next.get());
+            return reply(
+                    JoinAnswer.Kind.WAIT,
+                    handOver(replica.get(), division, next.get())
+                            .map(successor -> "leadership is handed over to node " + successor)
+                            .orElse("no other voter lives and has caught up, so none could lead"));
         }
         if (aim != null && !aim.of(node).isEmpty()) {
             return reply(JoinAnswer.Kind.WAIT, "another node is being taken in or out; try again when that is done");
         }
-        Optional<String> delay = lacksData(node).or(() -> lacksEntries(division, next.get()));
+        Optional<String> delay = delay(division, node, next.get());
         if (delay.isPresent()) {
             return reply(JoinAnswer.Kind.WAIT, delay.get());
         }
@@ -311,6 +327,24 @@ final class GroupKeeper {
                         + " was removed from the cluster; to join again start it with an empty data.path")
                 .setRemoved(!isNeeded(division, node))
                 .build();
+    }
+
+    /** Why the group cannot change to a plan without this node yet; empty when it can. */
+    private Optional<String> delay(RaftServer.Division division, NodeId node, GroupPlan plan) {
+        return lacksData(node).or(() -> lacksEntries(division, plan)).or(() -> lacksFiles(plan));
+    }
+
+    /** Why some large messages would be on less than a majority of a plan's voters. */
+    private Optional<String> lacksFiles(GroupPlan plan) {
+        List<NodeId> fetching = membership.view().live().stream()
+                .filter(member -> member.metadata().isFetching())
+                .map(Member::id)
+                .filter(names(plan.voters())::contains)
+                .toList();
+        Set<NodeId> complete = live(plan);
+        fetching.forEach(complete::remove);
+        return Optional.of("voters " + fetching + " stay, and still fetch large messages")
+                .filter(_ -> !plan.canCommit(complete));
     }
 
     /** Why a node must stay although the log can do without it: large messages are not in the log, and this store may be damaged. */
@@ -348,19 +382,16 @@ final class GroupKeeper {
         return open.isEmpty();
     }
 
-    /** A leader does not remove itself: it hands over, and the next one is asked. */
-    private JoinAnswer handOver(ClusterEpoch replica, RaftServer.Division division, GroupPlan remaining) {
+    /** A leader does not remove itself: it hands over, and the next one is asked. Returns that one; empty when there is none. */
+    private Optional<NodeId> handOver(ClusterEpoch replica, RaftServer.Division division, GroupPlan remaining) {
         Set<NodeId> live = live(remaining);
         Optional<Founder> successor = group.caughtUpVoters(division, settings.electionTimeout()).stream()
                 .filter(voter -> live.contains(voter.node()))
                 .findFirst();
-        if (successor.isEmpty()) {
-            return reply(JoinAnswer.Kind.WAIT, "no other voter lives and has caught up, so none could lead");
-        }
-        var _ = group.transfer(replica, successor.get());
-        return reply(
-                JoinAnswer.Kind.WAIT,
-                "leadership is handed over to node " + successor.get().node());
+        successor.ifPresent(voter -> {
+            var _ = group.transfer(replica, voter);
+        });
+        return successor.map(Founder::node);
     }
 
     /** The nodes that can take part. One that came back with another directory cannot use the vote of its earlier one. */

@@ -10,7 +10,10 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.push.TestMembers;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The selections of members that a view offers. */
 class MembershipViewTest {
@@ -46,6 +49,23 @@ class MembershipViewTest {
         Quorum quorum = Quorum.of(all.stream().map(Member::id).toList(), new MembershipView(all.getFirst(), all));
 
         assertThat(quorum).isEqualTo(new Quorum(3, 2, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2", "1, 1", "2, 0", "4, 0"})
+    void countsNoVoterAsSpareThatStillFetchesLargeMessages(int fetching, int spare) {
+        List<Member> all = IntStream.rangeClosed(1, 5)
+                .mapToObj(id -> voter(id, false))
+                .map(one -> new Member(
+                        one.id(),
+                        one.boot(),
+                        one.state(),
+                        one.metadata().withFetching(one.id().value() <= fetching)))
+                .toList();
+
+        Quorum quorum = Quorum.of(all.stream().map(Member::id).toList(), new MembershipView(all.getFirst(), all));
+
+        assertThat(quorum).isEqualTo(new Quorum(5, 3, spare));
     }
 
     @Test

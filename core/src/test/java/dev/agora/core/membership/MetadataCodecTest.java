@@ -149,6 +149,15 @@ class MetadataCodecTest {
                 .contains(true);
     }
 
+    @Test
+    void carriesThatAReplicaFetchesLargeMessages() {
+        NodeMetadata fetching = METADATA.withFetching(true).withBehind(false).withAppliedIndex(7);
+
+        assertThat(MetadataCodec.decode(MetadataCodec.encode(fetching)))
+                .map(NodeMetadata::isFetching)
+                .contains(true);
+    }
+
     private static CoordinatorState down(String reason) {
         return new CoordinatorState("Kafka", CoordinatorState.Code.DOWN, reason);
     }

@@ -139,13 +139,52 @@ class GroupChangeIT {
         AtomicInteger asked = new AtomicInteger();
         first.prepareRemoval(_ -> Optional.of("still fetches, for the " + asked.incrementAndGet() + "th time"));
         cluster.kind = ReplicaKind.NONE;
-        cluster.start(2, "n2", SEEDS);
+        RaftNode second = cluster.start(2, "n2", SEEDS).node();
 
-        await().atMost(LONG).until(() -> asked.get() > 3);
+        await().atMost(LONG).until(() -> asked.get() > 3 && second.formerPart().isPresent());
         assertThat(first.status().replicas()).contains(SECOND);
 
         first.prepareRemoval(_ -> Optional.empty());
         await().atMost(LONG).until(() -> !first.status().replicas().contains(SECOND));
+        await().atMost(LONG).until(() -> second.formerPart().isEmpty());
+    }
+
+    @Test
+    void letsNoVoterGoWhileOneThatStaysLacksLargeMessages() throws Exception {
+        cluster.start(2, "n2", SEEDS);
+        cluster.start(3, "n3", SEEDS);
+        RecoveryIT.awaitVoters(cluster, 3);
+        NodeId third = new NodeId(3);
+        cluster.say(SECOND, said -> said.withFetching(true));
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThatThrownBy(() -> first.remove(third, Duration.ofSeconds(1)))
+                        .hasMessageContaining("voters [2] stay, and still fetch"));
+
+        cluster.say(SECOND, said -> said.withFetching(false));
+        first.remove(third, LONG);
+        assertThat(first.status().voters()).doesNotContain(third);
+    }
+
+    /** Node 2 cannot go while node 3 is no replica, but node 3 can. */
+    @Test
+    void takesOutTwoVotersWhoseSettingsChangedTogether() throws IOException {
+        cluster.start(2, "n2", SEEDS);
+        cluster.start(3, "n3", SEEDS);
+        RecoveryIT.awaitVoters(cluster, 3);
+        cluster.stop(3);
+        cluster.kind = ReplicaKind.NONE;
+        first.prepareRemoval(_ -> Optional.of("still fetches"));
+        cluster.start(3, "n3", SEEDS);
+        cluster.stop(2);
+        cluster.kind = ReplicaKind.READ_ONLY;
+        RaftNode second = cluster.start(2, "n2", SEEDS).node();
+        await().atMost(LONG).until(() -> second.formerPart().isPresent());
+
+        first.prepareRemoval(_ -> Optional.empty());
+
+        await().atMost(LONG).until(() -> first.status().voters().equals(List.of(new NodeId(1))));
+        await().atMost(LONG).until(() -> second.formerPart().isEmpty());
     }
 
     /** As for a follower that refuses each request of its leader, and so hears of no commit. */

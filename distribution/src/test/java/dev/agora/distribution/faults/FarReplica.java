@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
 
 /** A read-only replica misses large mail, and comes back behind round trips of 80 ms. Tells how long it takes to fetch that mail. */
 final class FarReplica implements Fault {
+    static final Duration ONE_WAY = Duration.ofMillis(40);
+
     private static final int MAILS = 400;
     private static final int AT_ONCE = 20;
     private static final int CHARACTERS = 300_000;
@@ -46,17 +48,14 @@ final class FarReplica implements Fault {
     @Override
     public void strike(Scene scene) throws Exception {
         NodeProcess far = scene.nodes().getLast();
-        far.kill();
-        for (int sent = 0; sent < MAILS; sent += AT_ONCE) {
-            scene.deliverAtOnce(AT_ONCE, CHARACTERS);
-        }
+        missLargeMail(scene, far);
         Path blobs = scene.leader().data().resolve("blobs");
         List<Path> missed = Disks.find(blobs, BLOB).stream()
                 .map(file -> far.data().resolve("blobs").resolve(blobs.relativize(file)))
                 .filter(Files::notExists)
                 .toList();
         try {
-            ((ProxyNetwork) scene.network()).delay(far.id(), Duration.ofMillis(40));
+            ((ProxyNetwork) scene.network()).delay(far.id(), ONE_WAY);
             far.start();
             Patience.await(
                     "the first large mail has come", () -> missed.stream().anyMatch(Files::exists));
@@ -66,6 +65,14 @@ final class FarReplica implements Fault {
             scene.tell(missed.size() + " large mails fetched in " + took.toSeconds() + " s");
         } finally {
             scene.network().heal();
+        }
+    }
+
+    /** Kills a node, and has the others take much large mail. */
+    static void missLargeMail(Scene scene, NodeProcess node) {
+        node.kill();
+        for (int sent = 0; sent < MAILS; sent += AT_ONCE) {
+            scene.deliverAtOnce(AT_ONCE, CHARACTERS);
         }
     }
 

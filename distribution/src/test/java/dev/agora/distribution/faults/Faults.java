@@ -37,6 +37,7 @@ final class Faults {
             new AdminDismissed(),
             new NarrowLinks(),
             new FarReplica(),
+            new ReplicaPromoted(),
             new CutAtFirstStart(),
             new DiskWiped(),
             new SlowJoiner(),

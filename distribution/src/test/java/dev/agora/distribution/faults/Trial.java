@@ -56,10 +56,10 @@ final class Trial implements AutoCloseable {
         List<NodeProcess> nodes = new ArrayList<>();
         for (int node = 1; node <= size; node++) {
             List<String> settings = Scene.seedInRing(network, node, size);
-            if (node > voters) {
-                settings.add("--cluster.replica=" + nonVoters.get(node - voters - 1));
-            }
             NodeProcess process = new NodeProcess(node, network.site(node), folder, "", settings);
+            if (node > voters) {
+                process.environment("AGORA_CLUSTER_REPLICA", nonVoters.get(node - voters - 1));
+            }
             if (floods) {
                 process.environment("AGORA_JAVA_OPTIONS", Flood.HEAP);
             } else {

@@ -92,7 +92,7 @@ enum Metric {
             Kind.GAUGE,
             "nodes",
             "",
-            "Voters that may still fail before no mail is taken; below 0 none is taken."),
+            "Voters that may still fail before no mail is taken; below 0 none is taken. One that still fetches large messages is not spare."),
 
     COORDINATOR_UP(
             "agora_coordinator_up",

@@ -1,6 +1,7 @@
 package dev.agora.core.node.replica;
 
 import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.membership.Membership;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.runtime.Closing;
@@ -56,10 +57,20 @@ public final class MessageBlobs {
                         replication.store()::soundCopy,
                         timeout));
         blobs.start();
+        gossipBacklog(blobs, raft, replication.membership());
         raft.prepareJoin(blobs::prefetch);
         StoreCheck check = closing.add("store check", StoreCheck.start(replication.store()));
         raft.prepareRemoval(holder -> blobs.needOf(holder).or(() -> check.needOf(holder)));
         return blobs;
+    }
+
+    private static void gossipBacklog(Blobs blobs, RaftNode raft, Membership membership) {
+        raft.readiness().listen(now -> blobs.joined(now.isJoined()));
+        blobs.watchBacklog(isFetching -> {
+            if (isFetching != membership.view().self().metadata().isFetching()) {
+                membership.describe(metadata -> metadata.withFetching(isFetching));
+            }
+        });
     }
 
     private static Optional<Blobs.FrontEnd> frontEnd(AgoraConfig config, RaftNode raft) {

@@ -98,6 +98,7 @@ public record Health(Signs signs, List<Warning> warnings, WallClock clock) imple
                         List.of(
                                 raft.dataLoss()::words,
                                 raft::singleCopy,
+                                raft::formerPart,
                                 store::removal,
                                 () -> withoutAccounts(replication, mail))),
                 new Warning("snapshot", List.of(raft::growingLog)),

@@ -108,11 +108,11 @@ public record GroupPlan(List<Founder> voters, List<Founder> listeners) {
     }
 
     /**
-     * A node that has a part in the group which its settings give it no more: a vote as a read-only replica, or any part as a front end.
+     * The nodes that have a part in the group which their settings give them no more: a vote as a read-only replica, or any part as a front end.
      *
      * @param kinds what the nodes that are alive say of themselves
      */
-    public Optional<NodeId> miscast(Map<NodeId, ReplicaKind> kinds) {
+    public List<NodeId> miscast(Map<NodeId, ReplicaKind> kinds) {
         return all().stream()
                 .filter(member -> switch (kinds.getOrDefault(member.node(), ReplicaKind.VOTER)) {
                     case VOTER -> false;
@@ -120,7 +120,7 @@ public record GroupPlan(List<Founder> voters, List<Founder> listeners) {
                     case NONE -> true;
                 })
                 .map(Founder::node)
-                .findFirst();
+                .toList();
     }
 
     /** Whether these nodes are a majority of the voters. */

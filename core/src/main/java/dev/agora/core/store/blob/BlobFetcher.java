@@ -51,6 +51,9 @@ final class BlobFetcher {
     /** Fetches for readers; further ones wait. */
     private static final int MOST_ASKED = 4;
 
+    /** New mail often reaches the slowest replica a moment after its entry. That is no backlog. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
     private static final int MOST_WAITS = 10;
     private static final Logger log = LoggerFactory.getLogger(BlobFetcher.class);
 
@@ -83,6 +86,9 @@ final class BlobFetcher {
     private final Cache<BlobId, Boolean> asked =
             Caches.builder().expireAfterWrite(Duration.ofMinutes(5)).build();
 
+    /** Published to the threads that find blobs missing. */
+    private volatile boolean isJoined;
+
     BlobFetcher(
             BlobFiles files,
             Blobs.Replica replica,
@@ -104,6 +110,23 @@ final class BlobFetcher {
         return (int) missing.values().stream()
                 .filter(wanted -> !wanted.lackedBy.contains(holder))
                 .count();
+    }
+
+    /** Notes whether the node has joined its cluster. What it finds missing before that is backlog at once. */
+    void joined(boolean now) {
+        isJoined = now;
+    }
+
+    /** Number of missing blobs that are overdue, without those that were tried in vain. */
+    int backlog() {
+        long now = sources.ticker().nanos();
+        return (int) missing.values().stream()
+                .filter(wanted -> now - wanted.overdueNanos >= 0 && !wanted.isUnobtainable())
+                .count();
+    }
+
+    private MissingBlob newlyMissing(LargeBlob blob) {
+        return new MissingBlob(blob, sources.ticker().nanos() + (isJoined ? GRACE.toNanos() : 0));
     }
 
     /** That blobs were tried in vain several times, with the cause and its remedy; empty when there are none. */
@@ -151,7 +174,7 @@ final class BlobFetcher {
 
     /** Notes a blob that is not here, and begins to fetch it after a pause. */
     private MissingBlob want(LargeBlob blob) {
-        MissingBlob added = new MissingBlob(blob);
+        MissingBlob added = newlyMissing(blob);
         MissingBlob present = missing.putIfAbsent(blob.blob(), added);
         if (present != null) {
             return present;
@@ -363,12 +386,12 @@ final class BlobFetcher {
 
     /** Fetches a blob from one node, whether this replica names it or not. Blocks; returns whether it is here now. */
     boolean fetchFrom(NodeId holder, LargeBlob blob) throws IOException {
-        return download(new MissingBlob(blob), holder, chunk -> calls.read(holder, chunk));
+        return download(newlyMissing(blob), holder, chunk -> calls.read(holder, chunk));
     }
 
     /** The same from any replica. */
     boolean fetchOnce(LargeBlob blob) {
-        return fetchForReader(new MissingBlob(blob));
+        return fetchForReader(newlyMissing(blob));
     }
 
     private List<NodeId> holders() {

@@ -30,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +41,12 @@ import org.slf4j.LoggerFactory;
 public final class Blobs implements BlobListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Blobs.class);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
+    private static final Duration BACKLOG_LOOK = Duration.ofSeconds(1);
     private static final Duration PROBE_PAUSE = Duration.ofSeconds(1);
 
     private final BlobFiles files;
     private final Store store;
+    private final BooleanSupplier isInGroup;
     private final BlobSettings settings;
     private final Lane lane = new Lane("blobs");
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
@@ -64,6 +67,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     public Blobs(BlobFiles files, Replica replica, BlobSettings settings, Sources sources, BooleanSupplier listsAll) {
         this.files = files;
         this.store = replica.own;
+        this.isInGroup = () -> replica.log.status().replicas().contains(replica.self);
         this.settings = settings;
         this.upload = new BlobUpload(files, replica, sources.ticker(), settings, threads);
         this.fetcher = new BlobFetcher(files, replica, sources, settings, threads, lane);
@@ -215,12 +219,31 @@ public final class Blobs implements BlobListener, AutoCloseable {
                 : Optional.of("still fetches " + missing + " large messages, which only node " + holder + " may have");
     }
 
-    /** That files cannot be written, or are missing here and do not come, with the remedy; else empty. Does not block. */
+    /** Notes whether the node has joined its cluster: see {@link #watchBacklog}. Does not block. */
+    public void joined(boolean now) {
+        fetcher.joined(now);
+    }
+
+    /** Tells {@code listener} each second whether this replica still fetches blobs that it missed before it joined, or some seconds ago. It must not block. */
+    public void watchBacklog(Consumer<Boolean> listener) {
+        var _ = lane.every(BACKLOG_LOOK, () -> listener.accept(backlog() > 0));
+    }
+
+    private int backlog() {
+        return cached == null ? fetcher.backlog() : 0;
+    }
+
+    /** That files cannot be written, are still being fetched, or do not come, with the remedy; else empty. Does not block. */
     public Optional<String> trouble() {
         Optional<String> unwritable = folders.failure()
                 .map(failure -> "large messages are deferred here when they need a folder that cannot be written: "
                         + failure + ". Look at this node's disk, free inodes and permissions");
-        return Stream.concat(unwritable.stream(), fetcher.trouble().stream())
+        Optional<String> fetching = Optional.of(backlog())
+                .filter(count -> count > 0)
+                .map(count -> "this replica still fetches at least " + count
+                        + " large messages, which may be on one disk only: take no node away until it has them");
+        return Stream.of(unwritable, fetching, fetcher.trouble())
+                .flatMap(Optional::stream)
                 .reduce((one, other) -> one + "; " + other);
     }
 
@@ -250,9 +273,14 @@ public final class Blobs implements BlobListener, AutoCloseable {
     }
 
     private void used(BlobId blob, long octets) {
-        if (cached != null) {
+        if (cached != null && !isFormerReplica()) {
             cached.use(blob, octets);
         }
+    }
+
+    /** A front end that the group still counts as a replica may have the only copy of a file, so it removes none. */
+    private boolean isFormerReplica() {
+        return cached != null && isInGroup.getAsBoolean();
     }
 
     private boolean isNamed(LargeBlob blob) {
@@ -260,7 +288,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     }
 
     private void sweep() {
-        if (isSweeping.compareAndSet(false, true)) {
+        if (!isFormerReplica() && isSweeping.compareAndSet(false, true)) {
             try {
                 sweeper.run();
             } finally {

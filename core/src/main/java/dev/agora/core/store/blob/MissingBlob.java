@@ -26,6 +26,10 @@ final class MissingBlob {
     private static final int FAILURES_TO_TELL = 3;
 
     final LargeBlob blob;
+
+    /** From when on it counts as backlog. */
+    final long overdueNanos;
+
     final CompletableFuture<Boolean> arrived = new CompletableFuture<>();
     final AtomicInteger readers = new AtomicInteger();
     /** Chunks that came, of all tries. */
@@ -48,8 +52,9 @@ final class MissingBlob {
     private long coming;
     private @Nullable LaneTimer next;
 
-    MissingBlob(LargeBlob blob) {
+    MissingBlob(LargeBlob blob, long overdueNanos) {
         this.blob = blob;
+        this.overdueNanos = overdueNanos;
     }
 
     boolean isAwaited() {

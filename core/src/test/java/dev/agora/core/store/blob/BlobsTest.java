@@ -445,7 +445,7 @@ class BlobsTest {
 
         node.blobs.scrub(blob);
 
-        await().atMost(PATIENCE).until(() -> node.blobs.trouble().isPresent());
+        await().atMost(PATIENCE).until(() -> node.blobs.trouble().orElse("").contains("sound files"));
         assertThat(node.blobs.needOf(new NodeId(2))).isPresent();
         wire.cut.clear();
         await().atMost(PATIENCE).until(() -> node.blobs.trouble().isEmpty());
