@@ -148,6 +148,7 @@ public final class InProcessCluster implements AutoCloseable {
                     metadata.coordinatorReport(),
                     metadata.isShortOfSpace(),
                     metadata.isBehind(),
+                    metadata.isFetching(),
                     metadata.isWithoutAccounts(),
                     metadata.isStarting(),
                     metadata.keys());

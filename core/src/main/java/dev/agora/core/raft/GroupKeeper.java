@@ -138,7 +138,9 @@ final class GroupKeeper {
             return false;
         }
         if (node.equals(directory.identity().node())) {
-            return handOver(replica, division, plan.get()).isPresent();
+            Set<NodeId> staying = live(plan.get());
+            present.miscast(kinds()).forEach(staying::remove); // Two of those would hand over to each other for ever.
+            return handOver(replica, division, staying).isPresent();
         }
         if (delay(division, node, plan.get()).isPresent()) {
             return false;
@@ -293,7 +295,7 @@ final class GroupKeeper {
         if (node.equals(directory.identity().node())) {
             return reply(
                     JoinAnswer.Kind.WAIT,
-                    handOver(replica.get(), division, next.get())
+                    handOver(replica.get(), division, live(next.get()))
                             .map(successor -> "leadership is handed over to node " + successor)
                             .orElse("no other voter lives and has caught up, so none could lead"));
         }
@@ -331,7 +333,9 @@ final class GroupKeeper {
 
     /** Why the group cannot change to a plan without this node yet; empty when it can. */
     private Optional<String> delay(RaftServer.Division division, NodeId node, GroupPlan plan) {
-        return lacksData(node).or(() -> lacksEntries(division, plan)).or(() -> lacksFiles(plan));
+        return lacksData(node)
+                .or(() -> lacksEntries(division, plan))
+                .or(() -> lacksFiles(plan).filter(_ -> isHolder(node)));
     }
 
     /** Why some large messages would be on less than a majority of a plan's voters. */
@@ -343,19 +347,24 @@ final class GroupKeeper {
                 .toList();
         Set<NodeId> complete = live(plan);
         fetching.forEach(complete::remove);
-        return Optional.of("voters " + fetching + " stay, and still fetch large messages")
+        return Optional.of("voters " + fetching
+                        + " stay, and still lack large messages; 'agora cluster explain' tells more")
                 .filter(_ -> !plan.canCommit(complete));
     }
 
     /** Why a node must stay although the log can do without it: large messages are not in the log, and this store may be damaged. */
     private Optional<String> lacksData(NodeId node) {
-        boolean isHolder = membership.view().livePeers().stream()
-                .anyMatch(member -> member.id().equals(node));
-        return isHolder
+        return isHolder(node)
                 ? needOfData
                         .apply(node)
                         .map(need -> "node " + directory.identity().node() + " " + need)
                 : Optional.empty();
+    }
+
+    /** Whether files can be fetched from another node. To wait for one that is down would protect nothing. */
+    private boolean isHolder(NodeId node) {
+        return membership.view().livePeers().stream()
+                .anyMatch(member -> member.id().equals(node));
     }
 
     /** Why the voters of a plan could commit nothing yet. A change to them would stop all mail until a copy of the data is done. */
@@ -383,10 +392,9 @@ final class GroupKeeper {
     }
 
     /** A leader does not remove itself: it hands over, and the next one is asked. Returns that one; empty when there is none. */
-    private Optional<NodeId> handOver(ClusterEpoch replica, RaftServer.Division division, GroupPlan remaining) {
-        Set<NodeId> live = live(remaining);
+    private Optional<NodeId> handOver(ClusterEpoch replica, RaftServer.Division division, Set<NodeId> candidates) {
         Optional<Founder> successor = group.caughtUpVoters(division, settings.electionTimeout()).stream()
-                .filter(voter -> live.contains(voter.node()))
+                .filter(voter -> candidates.contains(voter.node()))
                 .findFirst();
         successor.ifPresent(voter -> {
             var _ = group.transfer(replica, voter);

@@ -159,11 +159,24 @@ class GroupChangeIT {
 
         await().atMost(LONG)
                 .untilAsserted(() -> assertThatThrownBy(() -> first.remove(third, Duration.ofSeconds(1)))
-                        .hasMessageContaining("voters [2] stay, and still fetch"));
+                        .hasMessageContaining("voters [2] stay, and still lack"));
 
         cluster.say(SECOND, said -> said.withFetching(false));
         first.remove(third, LONG);
         assertThat(first.status().voters()).doesNotContain(third);
+    }
+
+    @Test
+    void removesAStoppedVoterThoughOneThatStaysLacksLargeMessages() throws Exception {
+        cluster.start(2, "n2", SEEDS);
+        cluster.start(3, "n3", SEEDS);
+        RecoveryIT.awaitVoters(cluster, 3);
+        cluster.say(SECOND, said -> said.withFetching(true));
+        cluster.stop(3);
+
+        first.remove(new NodeId(3), LONG);
+
+        assertThat(first.status().voters()).hasSize(2);
     }
 
     /** Node 2 cannot go while node 3 is no replica, but node 3 can. */

@@ -107,8 +107,17 @@ public final class FaultMatrix {
             if (trial == null) {
                 break;
             }
-            Outcome outcome =
-                    expected.isEmpty() ? trial.run(fault, seed + run) : runExplained(trial, fault, seed + run, named);
+            Outcome outcome;
+            try {
+                outcome = expected.isEmpty()
+                        ? trial.run(fault, seed + run)
+                        : runExplained(trial, fault, seed + run, named);
+            } catch (IOException | AdminException | AssertionError | RuntimeException failed) {
+                say(fault.name() + " with seed " + (seed + run) + " broke off, and has no row: " + failed);
+                allKept = false;
+                closeTrial();
+                break;
+            }
             say(FaultTable.line(outcome));
             outcomes.add(outcome);
             allKept &= outcome.isKept();

@@ -145,7 +145,7 @@ final class StatusSummary {
                 + switch (spare) {
                     case 0 ->
                         live > needed
-                                ? ", and none that keeps up and has room may fail."
+                                ? ", but not all keep up, have room and have all mail: none of the others may fail."
                                 : ": when one more fails, no mail is taken.";
                     case 1 -> ": one more may fail.";
                     default -> ": " + spare + " more may fail.";

@@ -54,6 +54,9 @@ final class BlobFetcher {
     /** New mail often reaches the slowest replica a moment after its entry. That is no backlog. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
+    /** When more are missing at once, the replica was cut off or cannot keep up. */
+    static final int MOST_NEW = 100;
+
     private static final int MOST_WAITS = 10;
     private static final Logger log = LoggerFactory.getLogger(BlobFetcher.class);
 
@@ -117,16 +120,22 @@ final class BlobFetcher {
         isJoined = now;
     }
 
-    /** Number of missing blobs that are overdue, without those that were tried in vain. */
+    /** Number of missing blobs that are overdue, without those that all other replicas lack too. */
     int backlog() {
+        if (missing.isEmpty()) {
+            return 0;
+        }
         long now = sources.ticker().nanos();
+        List<NodeId> others = new ArrayList<>(replica.log().status().replicas());
+        others.remove(replica.self());
         return (int) missing.values().stream()
-                .filter(wanted -> now - wanted.overdueNanos >= 0 && !wanted.isUnobtainable())
+                .filter(wanted -> now - wanted.overdueNanos >= 0 && !wanted.lackedBy.containsAll(others))
                 .count();
     }
 
     private MissingBlob newlyMissing(LargeBlob blob) {
-        return new MissingBlob(blob, sources.ticker().nanos() + (isJoined ? GRACE.toNanos() : 0));
+        boolean mayBeNew = isJoined && missing.size() < MOST_NEW;
+        return new MissingBlob(blob, sources.ticker().nanos() + (mayBeNew ? GRACE.toNanos() : 0));
     }
 
     /** That blobs were tried in vain several times, with the cause and its remedy; empty when there are none. */

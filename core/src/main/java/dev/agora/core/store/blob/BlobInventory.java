@@ -41,6 +41,9 @@ final class BlobInventory implements AutoCloseable {
     private final Cache<NodeId, Boolean> leaving =
             Caches.builder().expireAfterAccess(Duration.ofMinutes(10)).build();
 
+    /** Whether the round under way has met missing blobs, so that it will probably meet more. Published to all threads. */
+    private volatile boolean isFinding;
+
     /** Confined to the lane. */
     private boolean isInRound;
 
@@ -83,6 +86,11 @@ final class BlobInventory implements AutoCloseable {
     /** Whether the fetcher knows of all missing blobs that {@code holder} may have. */
     boolean isCompleteFor(NodeId holder) {
         return requests.get() == 0 && dropped.stream().allMatch(lackedBy -> lackedBy.contains(holder));
+    }
+
+    /** Whether a round has met missing blobs, and has not ended. Those that only try again for lost blobs do not count. */
+    boolean isFinding() {
+        return isFinding && dropped.isEmpty();
     }
 
     private void beginRound() {
@@ -129,6 +137,7 @@ final class BlobInventory implements AutoCloseable {
                     after = blob.blob().toByteArray();
                     named++;
                     lacking += isHere ? 0 : 1;
+                    isFinding = lacking > 0;
                 }
             }
             if (lacking > 0) {
@@ -136,6 +145,7 @@ final class BlobInventory implements AutoCloseable {
             }
             dropped.retainAll(droppedAgain);
             isInRound = false;
+            isFinding = false;
             if (requests.addAndGet(-answered) > 0 || !dropped.isEmpty()) {
                 beginRound();
             }

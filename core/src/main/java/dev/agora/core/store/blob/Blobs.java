@@ -46,7 +46,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     private final BlobFiles files;
     private final Store store;
-    private final BooleanSupplier isInGroup;
+    private final Replica replica;
     private final BlobSettings settings;
     private final Lane lane = new Lane("blobs");
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
@@ -67,7 +67,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     public Blobs(BlobFiles files, Replica replica, BlobSettings settings, Sources sources, BooleanSupplier listsAll) {
         this.files = files;
         this.store = replica.own;
-        this.isInGroup = () -> replica.log.status().replicas().contains(replica.self);
+        this.replica = replica;
         this.settings = settings;
         this.upload = new BlobUpload(files, replica, sources.ticker(), settings, threads);
         this.fetcher = new BlobFetcher(files, replica, sources, settings, threads, lane);
@@ -224,13 +224,14 @@ public final class Blobs implements BlobListener, AutoCloseable {
         fetcher.joined(now);
     }
 
-    /** Tells {@code listener} each second whether this replica still fetches blobs that it missed before it joined, or some seconds ago. It must not block. */
+    /** Tells {@code listener} each second whether this node votes and still lacks blobs that it has missed (ADR 140). It must not block. */
     public void watchBacklog(Consumer<Boolean> listener) {
         var _ = lane.every(BACKLOG_LOOK, () -> listener.accept(backlog() > 0));
     }
 
     private int backlog() {
-        return cached == null ? fetcher.backlog() : 0;
+        int count = Math.max(fetcher.backlog(), inventory.isFinding() ? 1 : 0);
+        return count > 0 && cached == null && replica.log.status().voters().contains(replica.self) ? count : 0;
     }
 
     /** That files cannot be written, are still being fetched, or do not come, with the remedy; else empty. Does not block. */
@@ -240,10 +241,9 @@ public final class Blobs implements BlobListener, AutoCloseable {
                         + failure + ". Look at this node's disk, free inodes and permissions");
         Optional<String> fetching = Optional.of(backlog())
                 .filter(count -> count > 0)
-                .map(count -> "this replica still fetches at least " + count
-                        + " large messages, which may be on one disk only: take no node away until it has them");
-        return Stream.of(unwritable, fetching, fetcher.trouble())
-                .flatMap(Optional::stream)
+                .map(count -> "this voter still fetches at least " + count
+                        + " large messages, which may be on one disk only: take no disk away until it has them");
+        return Stream.concat(unwritable.stream(), fetcher.trouble().or(() -> fetching).stream())
                 .reduce((one, other) -> one + "; " + other);
     }
 
@@ -280,7 +280,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** A front end that the group still counts as a replica may have the only copy of a file, so it removes none. */
     private boolean isFormerReplica() {
-        return cached != null && isInGroup.getAsBoolean();
+        return cached != null && replica.log.status().replicas().contains(replica.self);
     }
 
     private boolean isNamed(LargeBlob blob) {

@@ -46,6 +46,7 @@ function quorum({ voters, quorum: { live, needed, spare } }) {
   if (voters.length === 1) return 'There is one voter; without it, no mail is taken.';
   const living = `${capital(count(live))} of ${count(voters.length)} voters live`;
   if (live < needed) return `${living}, ${count(needed)} are needed.`;
+  if (spare === 0 && live > needed) return `${living}, but not all keep up, have room and have all mail: none of the others may fail.`;
   return spare === 0 ? `${living}; the loss of one more would stop new mail.` : `${living}; ${count(spare)} may fail.`;
 }
 
