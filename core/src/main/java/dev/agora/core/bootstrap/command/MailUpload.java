@@ -71,7 +71,10 @@ final class MailUpload implements MailSource.Reader {
             throw failure(unreadable);
         }
         try {
-            JsonNode unusedEnd = end.join();
+            JsonNode result = end.join();
+            if (result.has("warning")) {
+                meter.say("warning: " + result.path("warning").asText());
+            }
             return new Outcome(stored.get(), present.get(), leftOut.get());
         } catch (CompletionException ended) {
             throw failure(Causes.unwrapped(ended));

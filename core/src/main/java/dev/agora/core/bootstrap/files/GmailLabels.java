@@ -15,9 +15,8 @@ final class GmailLabels {
             Map.of("Inbox", "INBOX", "Sent", "Sent", "Drafts", "Drafts", "Archived", "Archive");
 
     /** Flags, and what says nothing: everything that is not unread was opened, and tabs of the inbox are no labels. */
-    private static final Set<String> OTHERS = Set.of("Unread", "Opened", "Starred", "Important", "Chat");
+    private static final Set<String> OTHERS = Set.of("Unread", "Opened", "Starred", "Important", "Chat", "Category ");
 
-    private static final String TAB = "Category ";
     /** Begins a keyword that a mail program has set. */
     private static final String KEYWORD = "IMAP_";
 
@@ -54,7 +53,7 @@ final class GmailLabels {
             return List.of(labels.contains("Trash") ? "Trash" : "Junk");
         }
         List<String> mailboxes = labels.stream()
-                .filter(label -> !OTHERS.contains(label) && !label.startsWith(TAB) && !label.startsWith(KEYWORD))
+                .filter(label -> !OTHERS.contains(label) && !label.startsWith(KEYWORD))
                 .map(label -> MAILBOXES.getOrDefault(label, label))
                 .distinct()
                 .toList();

@@ -23,7 +23,8 @@ final class GmailLanguage {
     private static final Pattern NO_PROOF = Pattern.compile("Kategorie.*");
     /** Google publishes no list. The names are those that other importers and their samples have; English is first, and wins a tie. */
     private static final List<List<Pattern>> LANGUAGES = List.of(
-            names("Inbox;Archived;Unread;Opened;Sent;Drafts?;Trash;Starred;Important;Category .*"),
+            names("Inbox;Archived;Unread;Opened;Sent;Drafts?;Trash;Starred;Important;"
+                    + "Category (?i:personal|social|promotions|updates|forums|purchases|travel|bills|finance)"),
             names("Posteingang;Archiviert;Ungelesen;Geöffnet;Gesendet;Entwürfe|Entwurf;Papierkorb;Markiert;Wichtig;"
                     + "Kategorie:? .*"),
             names("Boîte de réception;Messages archivés|Archivés;Non lus;Ouverts?;Messages envoyés|Envoyé;Brouillons?;"

@@ -1,6 +1,8 @@
 package dev.agora.core.bootstrap.files;
 
+import dev.agora.core.mime.SentDate;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -47,6 +49,7 @@ final class MboxHeader {
 
     private final Map<String, String> own = new HashMap<>();
     private final StringBuilder kept = new StringBuilder();
+    private String date = "";
 
     /** Reads it; a character for each octet. */
     MboxHeader(String text) {
@@ -70,6 +73,9 @@ final class MboxHeader {
                 own.put(name, value);
             } else {
                 kept.append(field);
+            }
+            if (date.isEmpty() && name.equals("date")) {
+                date = value;
             }
             at = end;
         }
@@ -113,6 +119,11 @@ final class MboxHeader {
     /** What belongs to the message. */
     byte[] kept() {
         return kept.toString().getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** When the message says that it was sent; empty when that cannot be read. */
+    Optional<Instant> sent() {
+        return SentDate.instant(date);
     }
 
     /** How many octets of the file the body claims to take. */

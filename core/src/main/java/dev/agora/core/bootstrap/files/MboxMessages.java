@@ -36,6 +36,9 @@ final class MboxMessages {
     private State state = State.OUTSIDE;
     private long begin;
     private Optional<Instant> received = Optional.empty();
+    /** Thunderbird writes into its line {@code From} when it filed the message, or a day of 1965. */
+    private boolean isThunderbirds;
+
     private final StringBuilder header = new StringBuilder();
     private CrlfLines body;
     /** An empty line that is the last one of the message, unless another one follows. */
@@ -75,6 +78,7 @@ final class MboxMessages {
                 state = State.HEADER;
                 begin = lines.offset();
                 received = MboxSeparator.date(lines.text());
+                isThunderbirds = lines.startsWith(MboxSeparator.FROM + "- ", 0);
             } else {
                 take(lines);
             }
@@ -193,7 +197,8 @@ final class MboxMessages {
         }
         List<String> mailboxes = labels.map(GmailLabels::mailboxes).orElse(List.of(mailbox));
         List<String> flags = labels.map(GmailLabels::flags).orElseGet(read::flags);
-        reader.begin(new Found(mailboxes, flags, received, file + " at offset " + begin));
+        Optional<Instant> date = isThunderbirds ? read.sent().or(() -> received) : received;
+        reader.begin(new Found(mailboxes, flags, date, file + " at offset " + begin));
         body = new CrlfLines(reader);
         byte[] kept = read.kept();
         body.write(kept, 0, kept.length);

@@ -71,6 +71,10 @@ final class MboxSource implements MailSource {
         tree.tellUnreadable(reader);
         long before = 0;
         for (Path file : files) {
+            if (!file.equals(root) && file.toString().endsWith(".mbox" + MboxTarget.PART)) {
+                reader.leftOut(file.toString(), "its export has not ended: run the export again, and then this import");
+                continue;
+            }
             InputStream opened;
             List<Object> state = state(file);
             try {

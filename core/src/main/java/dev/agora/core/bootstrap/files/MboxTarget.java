@@ -22,7 +22,7 @@ import java.util.Optional;
  * grows it is named {@code NAME.mbox.part}, and a later export cuts such a file back to the length that the journal knows. No other file is ever cut.
  */
 final class MboxTarget implements MailTarget {
-    private static final String PART = ".part";
+    static final String PART = ".part";
     private static final byte[] FROM = MboxSeparator.FROM.getBytes(StandardCharsets.US_ASCII);
 
     private final Path root;

@@ -75,8 +75,14 @@ final class MailTransfer {
         } catch (UncheckedIOException gone) {
             throw new IOException(Causes.words(gone), gone);
         }
-        requireStill(account);
-        return JSON.nullNode();
+        StoredAccount.Storage now = requireStill(account).storage();
+        return now.quota() == 0 || now.octets() < now.quota()
+                ? JSON.nullNode()
+                : JSON.objectNode()
+                        .put(
+                                "warning",
+                                account.address()
+                                        + " has used up its quota, so it takes no new mail: raise that with 'agora account quota'");
     }
 
     private static Incoming message(JsonNode head, Spool spool, PartChannel parts, byte[] chunk) throws IOException {
@@ -135,10 +141,11 @@ final class MailTransfer {
     }
 
     /** The mailboxes of a deleted account look empty, and each message for them is refused alone. */
-    private void requireStill(StoredAccount account) throws AdminException {
-        if (target.store().read(reads -> reads.account(account.id())).isEmpty()) {
-            throw new AdminException("the account " + account.address() + " was deleted meanwhile, with all its mail");
-        }
+    private StoredAccount requireStill(StoredAccount account) throws AdminException {
+        return target.store()
+                .read(reads -> reads.account(account.id()))
+                .orElseThrow(() -> new AdminException(
+                        "the account " + account.address() + " was deleted meanwhile, with all its mail"));
     }
 
     private static UidSet readUids(PartChannel parts) throws IOException {

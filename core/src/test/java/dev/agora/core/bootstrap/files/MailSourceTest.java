@@ -447,6 +447,13 @@ class MailSourceTest {
     }
 
     @Test
+    void leavesOutTheFileOfAnExportThatHasNotEnded() throws IOException {
+        Files.writeString(home.resolve("INBOX.mbox.part"), FROM + "A: b\n");
+
+        assertThat(read(MailSource.mbox(home))).singleElement().asString().contains("left out", "run the export again");
+    }
+
+    @Test
     void tellsOfWhatFollowsGzipData() throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (var output = new GZIPOutputStream(packed)) {

@@ -48,6 +48,12 @@ class TakeoutTest {
     }
 
     @Test
+    void keepsAUsersLabelThatBeginsLikeATab() throws IOException {
+        assertThat(takeout("Inbox,Category Updates,Category Management"))
+                .containsExactly("[INBOX, Category Management] [\\Seen]");
+    }
+
+    @Test
     void tellsEarlyAndOnceOfAnUnknownLanguage() throws IOException {
         String[] labels = new String[200];
         Arrays.fill(labels, "Caixa de entrada,Enviado,Importante,Spam");

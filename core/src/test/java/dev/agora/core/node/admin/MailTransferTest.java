@@ -58,6 +58,19 @@ class MailTransferTest extends OnTransferNode {
         assertThat(command.err()).contains("1?[2J: it is empty");
     }
 
+    @Test
+    void warnsWhenAnImportHasUsedUpTheQuota() throws IOException {
+        node.useLatestFormat();
+        Files.writeString(home.resolve("mail"), "From a@b Thu Jan  1 10:00:00 2026\nSubject: more than five octets\n");
+        node.write(new Command.SetQuota(ANN, 100_000));
+        node.write(new Command.SetQuota(BOB, 5));
+
+        assertThat(run("import", ANN, "--mbox", "mail")).isZero();
+        assertThat(command.err()).doesNotContain("quota");
+        assertThat(run("import", BOB, "--mbox", "mail")).isZero();
+        assertThat(command.err()).contains("warning: " + BOB + " has used up its quota");
+    }
+
     private void fill(RandomSource random) {
         for (int number = 0; number < 150; number++) {
             StringBuilder text = new StringBuilder("Subject: " + number + "\r\n");
