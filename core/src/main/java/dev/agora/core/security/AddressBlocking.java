@@ -116,7 +116,9 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         List<BlockChange> unstored = List.copyOf(writer.waiting()); // First, for they move into the store.
         List<BlockChange> words = new ArrayList<>(store.read(MailReads::blocks));
         words.addAll(kept);
-        took(table.takeAll(words));
+        List<BlockChange> news = table.takeAll(words);
+        news.forEach(word -> failures.forgive(forgivenBy(word), word.saidAt().toEpochMilli()));
+        took(!news.isEmpty());
         words.addAll(unstored);
         table.forgetOldBut(words.stream().map(BlockChange::range).collect(Collectors.toSet()));
     }
@@ -382,12 +384,15 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         }
     }
 
-    private void note(BlockChange change, String from) {
+    /** Where a client is blocked but for its neighbours, it is forgiven as a whole on all nodes, as on the one that blocked it. */
+    private static String forgivenBy(BlockChange change) {
         AddressRange range = AddressRange.parse(change.range());
         AddressRange client = AddressRange.ofClient(range.first());
-        // Where a client is blocked but for its neighbours, it is forgiven as a whole on all nodes, as on the one that
-        // blocked it.
-        failures.forgive((client.prefix() <= range.prefix() ? client : range).toString());
+        return (client.prefix() <= range.prefix() ? client : range).toString();
+    }
+
+    private void note(BlockChange change, String from) {
+        failures.forgive(forgivenBy(change));
         if (change.isBlocked()) {
             log.info("{} is blocked {}, says {}: {}", change.range(), change.end(), from, change.reason());
         } else {

@@ -39,7 +39,7 @@ public interface Authenticator {
 
         /**
          * The account does not exist or the password is wrong; the two cases look alike. {@code isNoGuess} says that
-         * the same pair was tried before, or that the cluster has no accounts yet.
+         * the same pair was tried before, that it is an app password of a disabled account, or that the cluster has no accounts yet.
          */
         record Denied(boolean isNoGuess) implements LoginOutcome {
             /** A guess. */

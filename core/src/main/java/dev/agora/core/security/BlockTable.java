@@ -5,6 +5,7 @@ import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.row.BlockChange;
 import java.net.InetAddress;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -67,13 +68,15 @@ final class BlockTable {
         return word(range).filter(word -> word.isInForce(clock.instant()));
     }
 
-    /** Takes changes; returns whether one of them was later than what was known. The lock is free between two, because the applying thread needs it too. */
-    boolean takeAll(List<BlockChange> changes) {
-        boolean isNews = false;
+    /** Takes changes; returns those that were later than what was known. The lock is free between two, because the applying thread needs it too. */
+    List<BlockChange> takeAll(List<BlockChange> changes) {
+        List<BlockChange> news = new ArrayList<>();
         for (BlockChange change : changes) {
-            isNews |= take(change);
+            if (take(change)) {
+                news.add(change);
+            }
         }
-        return isNews;
+        return news;
     }
 
     /** Forgets the changes of over a week ago for all ranges but {@code known}. The cluster has forgotten that it lifted them while this node was away. */

@@ -63,13 +63,13 @@ final class ClientFailures {
 
     /**
      * Counts of the spans within the window in which a failure still counts or was made up for: all failures in the lower half, and in
-     * the upper one how many a good login made up for.
+     * the upper one how many count no more, after a good login or a block.
      */
     NavigableMap<FailureSpan, Long> counts(long windowMillis, long nowMillis) {
         NavigableMap<FailureSpan, Long> counts = new TreeMap<>();
         spans.forEach((span, count) -> {
             if ((count.told > count.forgiven || count.madeUp > 0) && span.isWithin(windowMillis, nowMillis)) {
-                counts.put(span, count.madeUp << HALF | count.told);
+                counts.put(span, count.forgiven << HALF | count.told);
             }
         });
         return counts;
@@ -89,9 +89,13 @@ final class ClientFailures {
         }
     }
 
-    /** All that is known so far does not count any more; failures from now on are told as another span's. */
-    void forgive() {
-        spans.values().forEach(count -> count.forgiven = count.told);
+    /** What is known of the spans that began up to that time does not count any more; failures from now on are told as another span's. */
+    void forgive(long untilMillis) {
+        spans.forEach((span, count) -> {
+            if (span.beginMillis() <= untilMillis) {
+                count.forgiven = count.told;
+            }
+        });
         open = null;
     }
 

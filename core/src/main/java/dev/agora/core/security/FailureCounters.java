@@ -81,11 +81,11 @@ final class FailureCounters {
         return List.copyOf(clients.keySet());
     }
 
-    /** Forgets what was counted of a client: it was blocked, or a block was lifted. */
-    void forgive(String client) {
+    /** Forgets what was counted of a client up to a time: it was blocked, or a block was lifted. */
+    void forgive(String client, long untilMillis) {
         ClientFailures known = clients.get(client);
         if (known != null) {
-            known.forgive();
+            known.forgive(untilMillis);
         }
     }
 

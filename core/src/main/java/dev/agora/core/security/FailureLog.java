@@ -94,8 +94,13 @@ final class FailureLog {
     }
 
     /** Forgets the failures of a client. */
-    synchronized void forgive(String client) {
-        counters.values().forEach(ofKind -> ofKind.forgive(client));
+    void forgive(String client) {
+        forgive(client, Long.MAX_VALUE);
+    }
+
+    /** The same for the spans that began up to that time. */
+    synchronized void forgive(String client, long untilMillis) {
+        counters.values().forEach(ofKind -> ofKind.forgive(client, untilMillis));
     }
 
     private void take(FailureSpan.Told told, long count, long nowMillis) {

@@ -159,7 +159,7 @@ public final class PasswordLogins implements Authenticator {
         String hash = usable.map(Candidate::hash).orElse(decoy);
         // A client that opens several connections at once, or comes back, waits for one computation.
         String login = cacheKey(name, password, hash);
-        if (refused.getIfPresent(login) != null) {
+        if (refused.getIfPresent(login) != null || (usable.isEmpty() && isRestingDevice(name, password))) {
             return isNewest ? denied(isAwaited, true) : unconfirmed();
         }
 
@@ -184,6 +184,14 @@ public final class PasswordLogins implements Authenticator {
             history.accepted(client, name);
         }
         return usable.get().login;
+    }
+
+    /** The devices of a disabled account go on with their app passwords. Those are no guesses, and must not have their office blocked. */
+    private boolean isRestingDevice(String name, String password) {
+        return AppSecret.hasForm(password)
+                && store.read(reads -> named(reads, name)
+                                .flatMap(account -> AppSecret.credential(reads, account.id(), password)))
+                        .isPresent();
     }
 
     /**

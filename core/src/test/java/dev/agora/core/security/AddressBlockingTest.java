@@ -2,6 +2,8 @@ package dev.agora.core.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.bus.EventPlace;
+import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.store.row.BlockChange;
 import java.net.InetAddress;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -449,6 +452,37 @@ class AddressBlockingTest {
         }
 
         assertThat(one.refusals).hasValue(99);
+    }
+
+    @Test
+    void tellsANewNodeOfNoFailureThatABlockHasForgiven() {
+        one.blocking.loginFailed(CLIENT, "anna");
+        one.blocking.loggedIn(CLIENT, "anna");
+        one.blocking.loginFailed(CLIENT, "bert");
+        var _ = one.blocking.block(RANGE, Optional.empty(), "guessing");
+        one.blocking.loginFailed(OTHER_RANGE.first(), "carl");
+        two.close();
+        two = new SecurityNode(2, folder, POLICY, network);
+
+        two.blocking.refresh();
+
+        Awaitility.await().atMost(LIMIT).until(() -> !two.blocking.failures().isEmpty());
+        assertThat(two.blocking.failures()).containsExactly(new FailureCount(OTHER_RANGE.toString(), 1, 0));
+    }
+
+    @Test
+    void forgivesWhatCameBeforeABlockThatItHearsOfLate() {
+        long hourAgo = Instant.now().minus(Duration.ofHours(1)).toEpochMilli();
+        String span = new FailureSpan(new NodeId(1), hourAgo).key(RANGE.toString());
+        two.blocking.event(new EventPlace(new NodeId(1), 0, 0), new AuthenticationFailures(Map.of(span, 5L)));
+        two.blocking.loginFailed(CLIENT, "anna");
+        assertThat(two.blocking.failures()).containsExactly(new FailureCount(RANGE.toString(), 6, 0));
+
+        two.apply(wordOfThePast(RANGE, true, 1));
+
+        Awaitility.await()
+                .atMost(LIMIT)
+                .until(() -> two.blocking.failures().getFirst().logins() == 1);
     }
 
     /** A word said 19 minutes ago on what was then blocked for an hour. */

@@ -193,7 +193,7 @@ final class AppPasswordsTest {
         done(accounts.edit(ANN).setEnabled(false));
 
         assertThat(logins.isCurrent(ann, login.credential())).isFalse();
-        assertThat(logins.verify(ANN, phone)).isEqualTo(new LoginOutcome.Denied());
+        assertThat(logins.verify(ANN, phone)).as("no guess").isEqualTo(new LoginOutcome.Denied(true));
         done(accounts.edit(ANN).setEnabled(true));
         assertThat(accepted(phone)).isEqualTo(login);
     }

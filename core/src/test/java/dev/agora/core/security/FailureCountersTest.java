@@ -113,7 +113,7 @@ class FailureCountersTest {
         FailureSpan span = new FailureSpan(TWO, NOW);
         counters.failed(CLIENT, NOW);
         counters.told(CLIENT, span, 4, NOW);
-        counters.forgive(CLIENT);
+        counters.forgive(CLIENT, Long.MAX_VALUE);
         assertThat(counters.total(CLIENT, NOW + 1)).isZero();
         assertThat(counters.counts(CLIENT, NOW + 1)).isEmpty();
 

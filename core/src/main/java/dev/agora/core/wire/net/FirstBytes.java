@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * Ends a connection whose first bytes show a mistake of configuration: a header of the PROXY protocol that nobody expects, or plain HTTP on a port
- * of TLS (ADR 138). It looks at the first read, and then leaves the pipeline. Confined to the connection's event loop.
+ * Ends a connection whose first bytes show a mistake of configuration: a header of the PROXY protocol that nobody expects, plain HTTP on a port
+ * of TLS (ADR 138), or TLS on a plain port. It looks at the first read, and then leaves the pipeline. Confined to the connection's event loop.
  */
 final class FirstBytes extends ChannelInboundHandlerAdapter {
     private static final int LOOKED_AT = 16;
@@ -20,6 +20,10 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
     private static final Pattern PROXY_HEADER = Pattern.compile("PROXY (TCP[46] |UNKNOWN)|\r\n\r\n\0\r\nQUIT\n");
 
     private static final Pattern HTTP = Pattern.compile("[A-Z]{3,7} /");
+
+    /** A record of the handshake (RFC 8446 §5.1). Read as lines, one such would count as several protocol errors. */
+    private static final String TLS_HELLO = "\026\003";
+
     private static final String USE_TLS = """
             HTTP/1.1 400 Bad Request\r
             Content-Type: text/plain\r
@@ -63,6 +67,10 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
         if (listener.implicitTls() && HTTP.matcher(start).lookingAt()) {
             context.writeAndFlush(Unpooled.copiedBuffer(USE_TLS, StandardCharsets.US_ASCII))
                     .addListener(ChannelFutureListener.CLOSE);
+            return true;
+        }
+        if (!listener.implicitTls() && start.startsWith(TLS_HELLO)) {
+            var _ = context.close();
             return true;
         }
         return false;

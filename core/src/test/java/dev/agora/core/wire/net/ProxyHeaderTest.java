@@ -138,6 +138,13 @@ final class ProxyHeaderTest {
     }
 
     @Test
+    void readsNoLineOfATlsHandshakeOnAPlainPort() throws IOException {
+        Socket client = connect("127.0.0.8", "plain", "\026\003\001random\nbytes\n");
+
+        assertThat(client.getInputStream()).asString(StandardCharsets.US_ASCII).doesNotContain("random", "bytes");
+    }
+
+    @Test
     void tellsAClientOfPlainHttpThatThePortSpeaksTls() throws IOException {
         Socket client = connect("127.0.0.8", "tls", "GET / HTTP/1.1\r\nHost: mail\r\n\r\n");
 
