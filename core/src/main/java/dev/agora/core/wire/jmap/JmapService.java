@@ -332,6 +332,10 @@ public final class JmapService implements HttpService {
             throw RequestError.http(429, "a user has at most " + JmapLimits.MOST_DOWNLOADS + " downloads at once");
         }
         try (Sessions.Session _ = events.guard(exchange, user, () -> {})) {
+            // It may have been revoked while the request waited, and before the session was known.
+            if (!login.authenticator().isCurrent(user.account(), user.credential())) {
+                throw Login.ended();
+            }
             sendBlob(exchange, account, path);
         } finally {
             places.release();

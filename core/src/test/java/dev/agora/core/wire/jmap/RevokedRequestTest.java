@@ -48,6 +48,20 @@ final class RevokedRequestTest extends OnJmapNode {
     }
 
     @Test
+    void beginsNoDownloadForAPasswordThatWasRevokedAfterTheLogin() throws IOException {
+        node.node.deliver("anna@example.org", "text");
+        String blob = node.call("Email/get", "{'ids':['e1'],'properties':['blobId']}")
+                .at("/list/0/blobId")
+                .asText();
+        node.revokesAfterLogin = true;
+
+        var answer =
+                node.send(node.request("/jmap/download/a1/" + blob + "/mail"), HttpResponse.BodyHandlers.discarding());
+
+        assertThat(answer.statusCode()).isEqualTo(401);
+    }
+
+    @Test
     void cutsADownloadWhoseClientReadsSlowly() throws IOException {
         node.node.deliver("anna@example.org", "a line of text\r\n".repeat(2_000_000));
         String blob = node.call("Email/get", "{'ids':['e1'],'properties':['blobId']}")
