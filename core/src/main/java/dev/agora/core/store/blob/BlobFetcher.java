@@ -120,14 +120,9 @@ final class BlobFetcher {
         isJoined = now;
     }
 
-    /** Number of missing blobs that are overdue, without those that all other replicas lack too. */
-    int backlog() {
-        if (missing.isEmpty()) {
-            return 0;
-        }
+    /** Number of missing blobs that are overdue, without those that all {@code others} lack too. */
+    int backlog(List<NodeId> others) {
         long now = sources.ticker().nanos();
-        List<NodeId> others = new ArrayList<>(replica.log().status().replicas());
-        others.remove(replica.self());
         return (int) missing.values().stream()
                 .filter(wanted -> now - wanted.overdueNanos >= 0 && !wanted.lackedBy.containsAll(others))
                 .count();

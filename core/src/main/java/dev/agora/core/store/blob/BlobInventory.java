@@ -88,9 +88,10 @@ final class BlobInventory implements AutoCloseable {
         return requests.get() == 0 && dropped.stream().allMatch(lackedBy -> lackedBy.contains(holder));
     }
 
-    /** Whether a round has met missing blobs, and has not ended. Those that only try again for lost blobs do not count. */
-    boolean isFinding() {
-        return isFinding && dropped.isEmpty();
+    /** Whether blobs are probably missing that the fetcher does not know, and that one of the {@code others} may have. */
+    boolean expectsMore(List<NodeId> others) {
+        // While blobs are dropped, one round follows the other.
+        return dropped.isEmpty() ? isFinding : dropped.stream().anyMatch(lackedBy -> !lackedBy.containsAll(others));
     }
 
     private void beginRound() {

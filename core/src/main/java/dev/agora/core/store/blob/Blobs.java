@@ -21,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -224,14 +226,18 @@ public final class Blobs implements BlobListener, AutoCloseable {
         fetcher.joined(now);
     }
 
-    /** Tells {@code listener} each second whether this node votes and still lacks blobs that it has missed (ADR 140). It must not block. */
+    /** Tells {@code listener} each second whether this replica still lacks blobs that it has missed (ADR 140). It must not block. */
     public void watchBacklog(Consumer<Boolean> listener) {
         var _ = lane.every(BACKLOG_LOOK, () -> listener.accept(backlog() > 0));
     }
 
     private int backlog() {
-        int count = Math.max(fetcher.backlog(), inventory.isFinding() ? 1 : 0);
-        return count > 0 && cached == null && replica.log.status().voters().contains(replica.self) ? count : 0;
+        if (cached != null) {
+            return 0;
+        }
+        List<NodeId> others = new ArrayList<>(replica.log.status().replicas());
+        others.remove(replica.self);
+        return Math.max(fetcher.backlog(others), inventory.expectsMore(others) ? 1 : 0);
     }
 
     /** That files cannot be written, are still being fetched, or do not come, with the remedy; else empty. Does not block. */
@@ -240,7 +246,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
                 .map(failure -> "large messages are deferred here when they need a folder that cannot be written: "
                         + failure + ". Look at this node's disk, free inodes and permissions");
         Optional<String> fetching = Optional.of(backlog())
-                .filter(count -> count > 0)
+                .filter(count -> count > 0 && replica.log.status().voters().contains(replica.self))
                 .map(count -> "this voter still fetches at least " + count
                         + " large messages, which may be on one disk only: take no disk away until it has them");
         return Stream.concat(unwritable.stream(), fetcher.trouble().or(() -> fetching).stream())
