@@ -51,7 +51,9 @@ final class MaildirSource implements MailSource {
             directory.getFileSystem().provider().checkAccess(directory, AccessMode.READ);
             throw new IOException(directory + " is no Maildir: it has no directory 'cur', 'new' or 'INBOX/cur'");
         }
-        if (Stream.of("INBOX.msf", "Inbox.msf").map(directory::resolve).anyMatch(Files::exists)) {
+        if (Stream.of("INBOX.msf", "Inbox.msf", "../" + directory.getFileName() + ".msf")
+                .map(directory::resolve)
+                .anyMatch(Files::exists)) {
             throw new IOException(directory
                     + " is Thunderbird's store with a file for each message, whose flags and subfolders are not a Maildir's:"
                     + " let Thunderbird convert it to mbox in the account's settings, and give --mbox");

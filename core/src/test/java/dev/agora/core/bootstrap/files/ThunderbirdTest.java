@@ -38,5 +38,6 @@ class ThunderbirdTest {
         Files.createFile(home.resolve("Inbox.msf"));
 
         assertThatThrownBy(() -> MailSource.maildir(home)).hasMessageContainingAll("Thunderbird", "--mbox");
+        assertThatThrownBy(() -> MailSource.maildir(home.resolve("Inbox"))).hasMessageContaining("Thunderbird");
     }
 }
