@@ -19,6 +19,11 @@ public interface DeliveryService {
         return Optional.empty();
     }
 
+    /** Whether so many octets more would exceed a recipient's quota; false when the cluster cannot confirm that. */
+    default boolean isFull(Recipient recipient, long octets) {
+        return false;
+    }
+
     /** An empty spool, to be filled with a message for {@link #deliver} and closed afterwards in any case. */
     Spool spool();
 

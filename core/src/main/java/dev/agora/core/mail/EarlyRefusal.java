@@ -35,11 +35,12 @@ public record EarlyRefusal(Store store, OperationWriter writer) {
                 .isPresent();
     }
 
-    /** Only a replica that is up to date may refuse. The first look spares most mail the wait for that. */
     boolean holds(long octets, Predicate<MailReads> reason) {
-        return octets > Body.MOST_INLINE_BYTES
-                && store.read(reason::test)
-                && writer.catchUp()
-                && store.read(reason::test);
+        return octets > Body.MOST_INLINE_BYTES && isConfirmed(reason);
+    }
+
+    /** Only a replica that is up to date may refuse. The first look spares most mail the wait for that. */
+    boolean isConfirmed(Predicate<MailReads> reason) {
+        return store.read(reason::test) && writer.catchUp() && store.read(reason::test);
     }
 }

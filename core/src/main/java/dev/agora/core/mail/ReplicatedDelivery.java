@@ -110,6 +110,12 @@ public final class ReplicatedDelivery implements DeliveryService {
     }
 
     @Override
+    public boolean isFull(Recipient recipient, long octets) {
+        return new EarlyRefusal(store, writer)
+                .isConfirmed(reads -> EarlyRefusal.isOverQuota(reads, recipient.account(), octets));
+    }
+
+    @Override
     public Spool spool() {
         return bodies.spool();
     }

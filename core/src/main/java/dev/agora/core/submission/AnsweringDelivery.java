@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
@@ -75,6 +76,11 @@ public final class AnsweringDelivery implements DeliveryService, AutoCloseable {
     @Override
     public Optional<String> noSpace() {
         return delivery.noSpace();
+    }
+
+    @Override
+    public boolean isFull(Recipient recipient, long octets) {
+        return delivery.isFull(recipient, octets);
     }
 
     @Override
@@ -161,16 +167,8 @@ public final class AnsweringDelivery implements DeliveryService, AutoCloseable {
                         vacation, from, sender, header, id, sources.clock().instant());
                 Outgoing.Sent sent = outgoing.send(new Outgoing.Letter("", List.of(sender), List.of(message)));
                 log.debug("vacation of account {}: {}", account, sent);
-                if (sent instanceof Outgoing.Sent.Unavailable(String reason)) {
-                    if (delays.next() > 0) {
-                        log.info(
-                                "an answer for account {}, who is away, waits for the sender's next mail: {}",
-                                account,
-                                reason);
-                    }
+                if (mayRepeat(account, sent)) {
                     forget(account, name);
-                } else if (sent instanceof Outgoing.Sent.Refused refused && refusals.next() > 0) {
-                    log.warn("an answer for account {}, who is away, was refused: {}", account, refused.text());
                 }
             }
         } catch (RuntimeException failed) {
@@ -178,6 +176,24 @@ public final class AnsweringDelivery implements DeliveryService, AutoCloseable {
         } finally {
             answers.end();
         }
+    }
+
+    /** Logs that an answer was not sent. Returns whether the sender's next mail gets one: a mistake in the wiring may be mended by then, a refused address not. */
+    private boolean mayRepeat(AccountId account, Outgoing.Sent sent) {
+        if (sent instanceof Outgoing.Sent.Unavailable(String reason)) {
+            if (delays.next() > 0) {
+                log.info(
+                        "an answer for account {}, who is away, waits for the sender's next mail: {}", account, reason);
+            }
+            return true;
+        }
+        if (sent instanceof Outgoing.Sent.Refused(Map<String, String> replies, String text)) {
+            if (refusals.next() > 0) {
+                log.warn("an answer for account {}, who is away, was refused: {}", account, text);
+            }
+            return replies.values().stream().allMatch(Smarthost.NO_RELAY.asPredicate());
+        }
+        return false;
     }
 
     /** Notes that a response goes out now; {@code name} is the correspondent with the response's handle. False when that was done lately, or cannot be noted. One at a time, so that each call sees the note before it. */

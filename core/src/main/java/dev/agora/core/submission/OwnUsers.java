@@ -42,6 +42,14 @@ public final class OwnUsers implements Outgoing {
         try (Spool spool = delivery.spool()) {
             spool.submitted();
             letter.message().forEach(spool::write);
+            // No bounce would tell the sender of one full mailbox among several.
+            Map<String, String> full = new LinkedHashMap<>();
+            recipients.stream()
+                    .filter(recipient -> delivery.isFull(recipient, spool.octets()))
+                    .forEach(recipient -> full.put(recipient.address(), "552 5.2.2 The mailbox is full"));
+            if (!full.isEmpty()) {
+                return new Sent.Refused(full, "nothing was sent, for these mailboxes are full: " + full.keySet());
+            }
             return answer(letter, delivery.deliver(letter.sender(), recipients, spool));
         }
     }

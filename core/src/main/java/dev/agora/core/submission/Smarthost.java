@@ -48,7 +48,7 @@ public final class Smarthost implements Outgoing, AutoCloseable {
     private static final Pattern TOO_MANY = Pattern.compile("(?i)[45]..[ -]([45]\\.5\\.3 |too many recipients)");
 
     /** What Postfix, Exim and Sendmail say to a client that may not relay, or that must log in (RFC 4954 §6). */
-    private static final Pattern NO_RELAY =
+    static final Pattern NO_RELAY =
             Pattern.compile("(?i)^530|relay access denied|client host rejected|relay(ing)? (denied|not permitted)");
 
     private final RecentTrouble refusedRelay;
@@ -173,6 +173,7 @@ public final class Smarthost implements Outgoing, AutoCloseable {
     /** One connection. */
     private final class Talk {
         private final SMTPSClient client;
+        private final Map<String, String> refused = new LinkedHashMap<>();
         private volatile boolean isWelcome;
         private volatile boolean isGiven;
 
@@ -209,7 +210,6 @@ public final class Smarthost implements Outgoing, AutoCloseable {
                 return refusal();
             }
             Map<String, String> replies = new LinkedHashMap<>();
-            Map<String, String> refused = new LinkedHashMap<>();
             for (String recipient : letter.recipients()) {
                 int code = envelope("RCPT TO", recipient, "");
                 if (!replies.isEmpty() && TOO_MANY.matcher(reply()).lookingAt()) {
@@ -220,9 +220,7 @@ public final class Smarthost implements Outgoing, AutoCloseable {
                 }
                 (isFine(code) ? replies : refused).put(recipient, reply());
             }
-            return refused.isEmpty()
-                    ? message(letter, replies)
-                    : new Sent.Refused(refused, said(refused.values().iterator().next()));
+            return refused.isEmpty() ? message(letter, replies) : refusal();
         }
 
         /** An MTA defers this early when its milter is down or its queue is full. Later deferrals may be the user's doing. */
@@ -303,6 +301,10 @@ public final class Smarthost implements Outgoing, AutoCloseable {
         }
 
         private Sent refusal() {
+            if (!refused.isEmpty()) { // Also when the MTA then hangs up, as Postfix does after twenty of them.
+                return new Sent.Refused(
+                        refused, said(refused.values().iterator().next()));
+            }
             return SMTPReply.isNegativeTransient(client.getReplyCode())
                     ? new Sent.Unavailable(said(reply()))
                     : new Sent.Refused(Map.of(), said(reply()));

@@ -232,6 +232,8 @@ class AnsweringDeliveryTest {
                 "To: anna@example.org\nAuto-Submitted: auto-replied\n\nanother robot",
                 "To: anna@example.org\nPrecedence: bulk\n\nmany",
                 "To: anna@example.org\nX-Auto-Response-Suppress: DR, OOF\n\nExchange",
+                "To: anna@example.org\nX-Spam-Flag: YES\n\nSpamAssassin",
+                "To: anna@example.org\nX-Spam: Yes\n\nRspamd",
                 "To: undisclosed-recipients:;\n\nhidden"
             })
     void leavesListsAndRobotsAlone(String message) {
@@ -259,6 +261,58 @@ class AnsweringDeliveryTest {
         assertThat(over.isOn(now.minusSeconds(9))).isTrue();
         assertThat(Vacation.OFF.isOn(now)).isFalse();
         assertThat(Vacation.decode(over.encode())).isEqualTo(over);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"prvs=%s=bob@a.test", "SRS0=%s=tt=a.test=bob@f.test", "SRS0+%s=tt=a.test=prvs=1=bob@f.test"})
+    void tellsASenderOnceWhateverStampHerAddressHas(String stamped) {
+        away(always("away"));
+
+        deliver(stamped.formatted("0101aa"), "To: anna@example.org\nX-Spam-Status: No, score=0\n\nMonday");
+        deliver(stamped.formatted("0102bb"), "To: anna@example.org\n\nTuesday");
+        deliver(stamped.formatted("0102bb").replace("bob", "noreply"), "To: anna@example.org\n\nrobot");
+
+        awaitAnswers(1);
+    }
+
+    @Test
+    void letsNoStrangerHaveAnotherCountAsAnswered() {
+        assertThat(VacationRules.person("SRS0=x=x=a.test=bob@evil.test"))
+                .isNotEqualTo(VacationRules.person("bob@a.test"));
+    }
+
+    @Test
+    void answersTheNextMailWhenTheSmarthostWouldNotRelay() {
+        Outgoing closed = letter -> {
+            sent.add(letter);
+            return new Sent.Refused(Map.of("bob@example.com", "554 5.7.1 Relay access denied"), "denied");
+        };
+        delivery = new AnsweringDelivery(node.delivery, node.objects, closed, Sources.system());
+        away(always("away"));
+
+        await().atMost(LONG).untilAsserted(() -> {
+            deliver(
+                    "bob@example.com",
+                    "To: anna@example.org\n\n" + node.inbox(anna).messages());
+            assertThat(sent).hasSizeGreaterThan(1);
+        });
+    }
+
+    @Test
+    void sendsToNoUserWhenOneOfThemIsFull() {
+        node.write(new Command.CreateAccount("eve@example.org", "hash"));
+        node.write(new Command.SetQuota("eve@example.org", 1));
+        Slice text = Slice.of("Subject: to both\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+        Sent sent = new OwnUsers(delivery)
+                .send(new Letter("bob@example.org", List.of("anna@example.org", "eve@example.org"), List.of(text)));
+
+        assertThat(sent)
+                .isInstanceOfSatisfying(
+                        Sent.Refused.class,
+                        refused -> assertThat(refused.recipients()).containsOnlyKeys("eve@example.org"));
+        assertThat(node.inbox(anna).messages()).isZero();
     }
 
     @Test

@@ -161,6 +161,18 @@ class SmarthostTest {
     }
 
     @Test
+    void namesTheRefusedRecipientsThoughTheMtaHangsUpOnThem() {
+        Sent sent = send(
+                letter("eve@example.com", "bob@example.com"),
+                Map.of("RCPT TO:<eve", "550 5.1.1 unknown", "RCPT TO:<bob", "421 4.7.0 too many errors"));
+
+        assertThat(sent)
+                .isInstanceOfSatisfying(
+                        Sent.Refused.class,
+                        refused -> assertThat(refused.recipients()).containsOnlyKeys("eve@example.com"));
+    }
+
+    @Test
     void quotesTheRefusalThoughALaterRecipientWasAccepted() {
         Sent sent = send(letter("eve@example.com", "bob@example.com"), Map.of("RCPT TO:<eve", "550 5.1.1 unknown"));
 

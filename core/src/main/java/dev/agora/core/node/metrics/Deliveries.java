@@ -74,6 +74,11 @@ public final class Deliveries implements DeliveryService {
         return resolution;
     }
 
+    @Override
+    public boolean isFull(Recipient recipient, long octets) {
+        return delivery.isFull(recipient, octets);
+    }
+
     /** LMTP asks once for each message, before it knows the recipients; so a refusal counts as one. */
     @Override
     public Optional<String> noSpace() {
