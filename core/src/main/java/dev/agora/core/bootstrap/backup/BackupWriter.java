@@ -41,6 +41,10 @@ public final class BackupWriter implements AutoCloseable {
     private final Path root;
     private final String state;
     private final Closeable lock;
+
+    /** A file in this run's folder. Where machines do not share their locks, another run takes that folder for an interrupted one, and this file is gone. */
+    private final Path claim;
+
     private final BufferedWriter sums;
     private final MessageDigest ownSum = Sha256.begin();
     /** Files of the former backup's store: names below the directory by last names, and their digests. */
@@ -71,6 +75,9 @@ public final class BackupWriter implements AutoCloseable {
         try {
             if (DurableFiles.exists(root.resolve(BackupDirectory.SUMS))) {
                 directory.each(this::remember);
+                if (directory.checkOwnSum().isPresent()) {
+                    formerStates.clear(); // A damaged digest must not get into the new list. The store is copied again.
+                }
             }
             // Interrupted runs must not fill the disk, each with a copy of the store.
             removeStatesBut(folder -> formerDigests.keySet().stream().anyMatch(name -> name.startsWith(folder)));
@@ -80,6 +87,8 @@ public final class BackupWriter implements AutoCloseable {
             }
             state = BackupDirectory.STATE + number + "/";
             DurableFiles.createPrivateDirectory(root.resolve(state));
+            claim = Files.createTempFile(root.resolve(state), "incoming-", "");
+            Files.deleteIfExists(root.resolve(NEW_SUMS)); // Such a run may still write to it.
             sums = Files.newBufferedWriter(root.resolve(NEW_SUMS));
         } catch (IOException failed) {
             lock.close();
@@ -199,7 +208,7 @@ public final class BackupWriter implements AutoCloseable {
     /** Writes a file. Returns false, and leaves it out, when a blob is another one than its name says. */
     public boolean write(Offer offer, Source source) throws IOException {
         String place = offer.isBlob() ? offer.name : state + offer.lastName();
-        Path fresh = root.resolve(state).resolve("incoming-" + unsaved.size());
+        Path fresh = claim.resolveSibling(claim.getFileName() + "-" + unsaved.size());
         MessageDigest sum = Sha256.begin();
         try (OutputStream output = new DigestOutputStream(Files.newOutputStream(fresh), sum)) {
             source.writeTo(output);
@@ -226,6 +235,9 @@ public final class BackupWriter implements AutoCloseable {
         Map<Path, Path> files = Map.copyOf(unsaved);
         unsaved.clear();
         unsavedOctets = 0;
+        if (!files.isEmpty()) {
+            requireClaim();
+        }
         DurableFiles.syncAll(files.keySet());
         for (Map.Entry<Path, Path> file : files.entrySet()) {
             Files.move(
@@ -233,6 +245,13 @@ public final class BackupWriter implements AutoCloseable {
                     file.getValue(),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private void requireClaim() throws IOException {
+        if (!DurableFiles.exists(claim)) {
+            throw new IOException("another backup has begun in " + root
+                    + ", whose file system shares no locks: give each node a directory");
         }
     }
 
@@ -251,6 +270,8 @@ public final class BackupWriter implements AutoCloseable {
         Path fresh = root.resolve(NEW_SUMS);
         DurableFiles.sync(fresh);
         syncFolders(root.resolve(BackupDirectory.BLOBS));
+        requireClaim();
+        Files.delete(claim);
         Files.move(
                 fresh,
                 root.resolve(BackupDirectory.SUMS),
@@ -337,12 +358,18 @@ public final class BackupWriter implements AutoCloseable {
         }
     }
 
-    /** Ends without a commit: what was written of blobs serves the next attempt. */
+    /** Without a commit, the blobs that were written serve the next attempt. The copy of the store serves nobody, and may have filled the node's own disk. */
     @Override
     public void close() throws IOException {
         try (lock;
                 sums) {
-            save();
+            try {
+                save();
+            } finally {
+                if (Files.exists(claim)) {
+                    DurableFiles.deleteTree(root.resolve(state));
+                }
+            }
         }
     }
 }

@@ -172,10 +172,12 @@ final class BackupCommand extends NodeCommand implements Runnable {
                 ObjectNode report = NodeOptions.noArguments()
                         .put("cluster", label.get("cluster"))
                         .put("entry", label.get("entry"))
+                        .put("made", label.get("made"))
                         .put("files", files[0])
                         .put(BackupDirectory.UNCONFIRMED, label.containsKey(BackupDirectory.UNCONFIRMED));
                 problems.forEach(report.putArray("problems")::add);
-                String words = path + ": cluster " + label.get("cluster") + " at entry " + label.get("entry") + ", "
+                String words = path + ": cluster " + label.get("cluster") + " at entry " + label.get("entry")
+                        + (label.containsKey("made") ? " of " + label.get("made") : "") + ", "
                         + files[0] + " files, " + (problems.isEmpty() ? "all whole" : problems.size() + " not whole")
                         + (label.containsKey(BackupDirectory.UNCONFIRMED)
                                 ? "; made without a majority, so it may lack the newest mail"

@@ -39,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -133,6 +134,12 @@ final class Backups {
             ObjectNode label = JSON.objectNode()
                     .put("cluster", cluster.toString())
                     .put("entry", entry)
+                    .put(
+                            "made",
+                            parts.clock
+                                    .instant()
+                                    .truncatedTo(ChronoUnit.SECONDS)
+                                    .toString())
                     .put("tip", parts.store.history().tip()) // Read after the copy, so that it covers all of it.
                     .put("format", parts.store.logFormat());
             label.put(

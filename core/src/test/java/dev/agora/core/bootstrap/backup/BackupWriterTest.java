@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a directory holds after a second backup. */
 final class BackupWriterTest {
+    private static final BackupWriter.Offer TABLE = new BackupWriter.Offer("store/table", 1, 0);
+
     @TempDir
     private Path home = Path.of("");
 
@@ -35,21 +37,19 @@ final class BackupWriterTest {
     }
 
     @Test
-    void freesTheRoomOfInterruptedRunsAndKeepsTheFormerBackup() throws IOException {
-        for (String table : List.of("former", "interrupted", "interrupted-again")) {
-            try (BackupWriter writer = begin()) {
-                writer.write(new BackupWriter.Offer("store/" + table, 1, 0), output -> output.write(0));
-                if (table.equals("former")) {
-                    writer.commit();
-                }
-            }
+    void freesTheRoomOfFailedAndKilledRunsAndKeepsTheFormerBackup() throws IOException {
+        backUpTable();
+        Files.createFile(Files.createDirectory(home.resolve("state-2")).resolve("killed"));
+
+        try (BackupWriter failing = begin()) {
+            assertThat(home.resolve("state-2/killed")).doesNotExist();
+            failing.write(new BackupWriter.Offer("store/failed", 1, 0), output -> output.write(0));
         }
 
-        try (BackupWriter _ = begin();
-                Stream<Path> files = Files.walk(home)) {
+        try (Stream<Path> files = Files.walk(home)) {
             assertThat(files.filter(Files::isRegularFile)
                             .map(file -> home.relativize(file).toString()))
-                    .containsExactlyInAnyOrder("SHA256SUMS", "SHA256SUMS.new", "backup.lock", "state-1/former");
+                    .containsExactlyInAnyOrder("SHA256SUMS", "SHA256SUMS.new", "backup.lock", "state-1/table");
         }
     }
 
@@ -60,12 +60,56 @@ final class BackupWriterTest {
                 assertThat(Files.exists(home.resolve("state-1/table0"))).isEqualTo(number == BackupWriter.MOST_UNSAVED);
                 writer.write(new BackupWriter.Offer("store/table" + number, 1, 0), output -> output.write(0));
             }
+            writer.commit();
         }
 
         assertThat(home.resolve("state-1").toFile().list())
-                .as("also the last one, for the next attempt")
                 .hasSize(BackupWriter.MOST_UNSAVED + 1)
                 .allMatch(name -> name.startsWith("table"));
+    }
+
+    @Test
+    void keepsTheLargeMessagesOfAFailedRunForTheNextOne() throws IOException {
+        BackupWriter.Offer blob = blob(new byte[] {1});
+        try (BackupWriter failing = begin()) {
+            failing.write(blob, output -> output.write(1));
+        }
+
+        try (BackupWriter next = begin()) {
+            assertThat(next.has(blob)).isTrue();
+        }
+    }
+
+    /** The lock's file is replaced, so that the second writer has a lock of its own, as on a share without common locks. */
+    @Test
+    void givesWayToASecondWriterThatItsLockDidNotStop() throws IOException {
+        backUpTable();
+        try (BackupWriter first = begin()) {
+            assertThat(first.has(TABLE)).isTrue();
+            Files.delete(home.resolve(BackupLock.FILE));
+            try (BackupWriter second = begin()) {
+                assertThatThrownBy(first::commit).hasMessageContaining("another backup has begun");
+                assertThat(home.resolve("state-1/table")).exists();
+
+                assertThat(second.has(TABLE)).isTrue();
+                second.commit();
+            }
+        }
+
+        assertThat(home.resolve("state-2/table")).exists();
+        assertThat(new BackupDirectory(home).checkOwnSum()).isEmpty();
+    }
+
+    @Test
+    void takesNoDigestFromADamagedList() throws IOException {
+        backUpTable();
+        Path list = home.resolve(BackupDirectory.SUMS);
+        Files.writeString(list, Files.readString(list).replaceFirst("\\p{XDigit}{64}  ", "0".repeat(64) + "  "));
+
+        try (BackupWriter writer = begin()) {
+            assertThat(writer.has(TABLE)).isFalse();
+            assertThat(home.resolve("state-1/table")).exists();
+        }
     }
 
     @Test
@@ -158,13 +202,24 @@ final class BackupWriterTest {
         return new BackupWriter(new BackupDirectory(home), Map.of("cluster", "any"));
     }
 
+    private void backUpTable() throws IOException {
+        try (BackupWriter writer = begin()) {
+            writer.write(TABLE, output -> output.write(0));
+            writer.commit();
+        }
+    }
+
+    private static BackupWriter.Offer blob(byte[] bytes) {
+        String digest = HexFormat.of().formatHex(Sha256.of(bytes));
+        return new BackupWriter.Offer("blobs/" + digest.substring(0, 2) + "/" + digest.substring(2), bytes.length, 0);
+    }
+
     /** A backup of one blob; returns its file. */
     private Path backUp(String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        String digest = HexFormat.of().formatHex(Sha256.of(bytes));
-        String name = "blobs/" + digest.substring(0, 2) + "/" + digest.substring(2);
+        String name = blob(bytes).name();
         try (BackupWriter writer = begin()) {
-            writer.write(new BackupWriter.Offer(name, bytes.length, 0), output -> output.write(bytes));
+            writer.write(blob(bytes), output -> output.write(bytes));
             writer.commit();
         }
         assertThat(home.resolve(name)).hasContent(text);

@@ -157,7 +157,7 @@ class BackupsIT {
                     .isLessThan(outcome.path("files").asInt() - 1);
             assertThat(blobs()).hasSize(2);
             assertThat(run("backup", "verify", "saved")).isZero();
-            assertThat(command.out()).contains("all whole");
+            assertThat(command.out()).contains("all whole").containsPattern("at entry \\d+ of \\d{4}-");
             assertThat(run("backup", "verify", "saved", "--json")).isZero();
             assertThat(new ObjectMapper().readTree(command.out()).get("problems"))
                     .isEmpty();
