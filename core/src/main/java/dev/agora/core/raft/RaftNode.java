@@ -335,20 +335,9 @@ public final class RaftNode implements AutoCloseable {
         return Quorum.singleCopy(status().voters(), membership.view()).filter(_ -> settings.maxVoters() > 1);
     }
 
-    /** That this node still has a part in the group which {@code cluster.replica} gives it no more, with the remedy; else empty. */
+    /** See {@link FormerPart#words}. */
     public Optional<String> formerPart() {
-        NodeId self = directory.identity().node();
-        return switch (settings.replica()) {
-            case VOTER -> Optional.empty();
-            case READ_ONLY ->
-                Optional.of(
-                                "this read-only replica still votes, and mail may stop without it; if that stays, start another node, or this one, with cluster.replica = voter")
-                        .filter(_ -> status().voters().contains(self));
-            case NONE ->
-                Optional.of(
-                                "this front end is still counted as a replica, and may have the only copy of large messages: let it run, and keep its data.path, until the others have fetched them")
-                        .filter(_ -> status().replicas().contains(self));
-        };
+        return FormerPart.words(settings.replica(), directory.identity(), status(), serving.group());
     }
 
     /** Why this node builds its replica anew, and whether its former one waits for the import. */

@@ -141,7 +141,8 @@ class GroupChangeIT {
         cluster.kind = ReplicaKind.NONE;
         RaftNode second = cluster.start(2, "n2", SEEDS).node();
 
-        await().atMost(LONG).until(() -> asked.get() > 3 && second.formerPart().isPresent());
+        await().atMost(LONG)
+                .until(() -> asked.get() > 3 && second.formerPart().orElse("").contains("still counted"));
         assertThat(first.status().replicas()).contains(SECOND);
 
         first.prepareRemoval(_ -> Optional.empty());
@@ -177,6 +178,20 @@ class GroupChangeIT {
         first.remove(new NodeId(3), LONG);
 
         assertThat(first.status().voters()).hasSize(2);
+    }
+
+    @Test
+    void tellsAFrontEndThatARecoveryHasLeftItsLogBehind() throws IOException {
+        cluster.start(2, "n2", SEEDS);
+        RecoveryIT.awaitVoters(cluster, 2);
+        cluster.commit("two");
+        cluster.stop(2);
+        RecoveryIT.choose(cluster, 1);
+        cluster.kind = ReplicaKind.NONE;
+
+        RaftNode second = cluster.start(2, "n2", SEEDS).node();
+
+        await().atMost(LONG).until(() -> second.formerPart().orElse("").contains("from before a recovery"));
     }
 
     /** Node 2 cannot go while node 3 is no replica, but node 3 can. */

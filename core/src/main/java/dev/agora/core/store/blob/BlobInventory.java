@@ -34,6 +34,9 @@ final class BlobInventory implements AutoCloseable {
     /** Requests for a round that no finished round has answered. */
     private final AtomicLong requests = new AtomicLong();
 
+    /** Of those, the ones for rows that were never compared. */
+    private final AtomicLong firstLooks = new AtomicLong();
+
     /** For each blob that was dropped and not taken up again, the nodes that lack it too. Most have the same set. */
     private final Set<Set<NodeId>> dropped = ConcurrentHashMap.newKeySet();
 
@@ -83,13 +86,22 @@ final class BlobInventory implements AutoCloseable {
         }
     }
 
+    /** The same for rows of which nothing is known, as after a start or a copy of the store. */
+    void requestFirstRound() {
+        firstLooks.incrementAndGet();
+        requestRound();
+    }
+
     /** Whether the fetcher knows of all missing blobs that {@code holder} may have. */
     boolean isCompleteFor(NodeId holder) {
         return requests.get() == 0 && dropped.stream().allMatch(lackedBy -> lackedBy.contains(holder));
     }
 
-    /** Whether blobs are probably missing that the fetcher does not know, and that one of the {@code others} may have. */
+    /** Whether blobs may be missing that the fetcher does not know, and that one of the {@code others} may have. */
     boolean expectsMore(List<NodeId> others) {
+        if (firstLooks.get() > 0) {
+            return !others.isEmpty();
+        }
         // While blobs are dropped, one round follows the other.
         return dropped.isEmpty() ? isFinding : dropped.stream().anyMatch(lackedBy -> !lackedBy.containsAll(others));
     }
@@ -119,6 +131,7 @@ final class BlobInventory implements AutoCloseable {
     /** One pass through the rows; confined to the lane. */
     private final class Round {
         private final long answered = requests.get();
+        private final long first = firstLooks.get();
         private final Set<Set<NodeId>> droppedAgain = new HashSet<>();
         private byte[] after = new byte[0];
         private long named;
@@ -147,6 +160,7 @@ final class BlobInventory implements AutoCloseable {
             dropped.retainAll(droppedAgain);
             isInRound = false;
             isFinding = false;
+            firstLooks.addAndGet(-first);
             if (requests.addAndGet(-answered) > 0 || !dropped.isEmpty()) {
                 beginRound();
             }

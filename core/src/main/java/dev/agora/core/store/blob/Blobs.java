@@ -228,16 +228,21 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** Tells {@code listener} each second whether this replica still lacks blobs that it has missed (ADR 140). It must not block. */
     public void watchBacklog(Consumer<Boolean> listener) {
-        var _ = lane.every(BACKLOG_LOOK, () -> listener.accept(backlog() > 0));
+        var _ = lane.every(BACKLOG_LOOK, () -> listener.accept(backlog().isPresent()));
     }
 
-    private int backlog() {
+    /** What this replica still has to do, in words; empty when it has all files that can be had. */
+    private Optional<String> backlog() {
         if (cached != null) {
-            return 0;
+            return Optional.empty();
         }
         List<NodeId> others = new ArrayList<>(replica.log.status().replicas());
         others.remove(replica.self);
-        return Math.max(fetcher.backlog(others), inventory.expectsMore(others) ? 1 : 0);
+        int count = fetcher.backlog(others);
+        return count > 0
+                ? Optional.of("still fetches at least " + count + " large messages")
+                : Optional.of("still looks for large messages that it lacks")
+                        .filter(_ -> inventory.expectsMore(others));
     }
 
     /** That files cannot be written, are still being fetched, or do not come, with the remedy; else empty. Does not block. */
@@ -245,10 +250,10 @@ public final class Blobs implements BlobListener, AutoCloseable {
         Optional<String> unwritable = folders.failure()
                 .map(failure -> "large messages are deferred here when they need a folder that cannot be written: "
                         + failure + ". Look at this node's disk, free inodes and permissions");
-        Optional<String> fetching = Optional.of(backlog())
-                .filter(count -> count > 0 && replica.log.status().voters().contains(replica.self))
-                .map(count -> "this voter still fetches at least " + count
-                        + " large messages, which may be on one disk only: take no disk away until it has them");
+        Optional<String> fetching = backlog()
+                .filter(_ -> replica.log.status().voters().contains(replica.self))
+                .map(work ->
+                        "this voter " + work + ", which may be on one disk only: take no disk away until it has them");
         return Stream.concat(unwritable.stream(), fetcher.trouble().or(() -> fetching).stream())
                 .reduce((one, other) -> one + "; " + other);
     }
@@ -260,7 +265,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     @Override
     public void replaced() {
-        inventory.requestRound();
+        inventory.requestFirstRound();
     }
 
     /** Whether a blob is here, once it was mended or fetched where that was needed. */

@@ -54,8 +54,9 @@ class BacklogTest {
 
         late.name(blob(0));
 
+        await().atMost(PATIENCE)
+                .until(() -> late.blobs.trouble().orElse("").contains("still fetches at least 1 large"));
         await().atMost(PATIENCE).untilTrue(isFetching);
-        assertThat(late.blobs.trouble()).get().asString().contains("still fetches at least 1 large");
         late.files.spareSpaceWhile(() -> false);
         await().atMost(PATIENCE).untilFalse(isFetching);
         assertThat(late.files.has(blob(0).blob(), 1)).isTrue();
@@ -65,7 +66,7 @@ class BacklogTest {
     void saysSoAtOnceBeforeItHasJoined() {
         late.name(blob(0));
 
-        assertThat(late.blobs.trouble()).isPresent();
+        assertThat(late.blobs.trouble()).get().asString().contains("still fetches");
     }
 
     @Test
@@ -74,7 +75,7 @@ class BacklogTest {
 
         IntStream.rangeClosed(0, BlobFetcher.MOST_NEW).forEach(number -> late.name(blob(number)));
 
-        assertThat(late.blobs.trouble()).isPresent();
+        assertThat(late.blobs.trouble()).get().asString().contains("still fetches");
     }
 
     @Test
