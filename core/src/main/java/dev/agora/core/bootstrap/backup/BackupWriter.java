@@ -29,7 +29,9 @@ import java.util.regex.Pattern;
 
 /** Writes a new backup beside the former one; {@link #commit} puts it in its place. Confined to the command that makes it. */
 public final class BackupWriter implements AutoCloseable {
-    private static final String NEW_SUMS = BackupDirectory.SUMS + ".new";
+    /** Begins the names of the files that are not finished. */
+    private static final String INCOMING = "incoming-";
+
     /** File browsers and NAS systems put entries of their own beside them. */
     private static final String BLOB_FOLDERS = "[0-9a-f][0-9a-f]";
 
@@ -42,7 +44,7 @@ public final class BackupWriter implements AutoCloseable {
     private final String state;
     private final Closeable lock;
 
-    /** A file in this run's folder. Where machines do not share their locks, another run takes that folder for an interrupted one, and this file is gone. */
+    /** The new list, in this run's folder. Where machines do not share their locks, a second run removes it before anything else, so that this one cannot commit. */
     private final Path claim;
 
     private final BufferedWriter sums;
@@ -73,6 +75,7 @@ public final class BackupWriter implements AutoCloseable {
         requireOwn(directory, cluster, label.containsKey(BackupDirectory.UNCONFIRMED));
         lock = BackupLock.forWriting(root, cluster);
         try {
+            removeUnfinishedFiles();
             if (DurableFiles.exists(root.resolve(BackupDirectory.SUMS))) {
                 directory.each(this::remember);
                 if (directory.checkOwnSum().isPresent()) {
@@ -87,9 +90,8 @@ public final class BackupWriter implements AutoCloseable {
             }
             state = BackupDirectory.STATE + number + "/";
             DurableFiles.createPrivateDirectory(root.resolve(state));
-            claim = Files.createTempFile(root.resolve(state), "incoming-", "");
-            Files.deleteIfExists(root.resolve(NEW_SUMS)); // Such a run may still write to it.
-            sums = Files.newBufferedWriter(root.resolve(NEW_SUMS));
+            claim = Files.createTempFile(root.resolve(state), INCOMING, "");
+            sums = Files.newBufferedWriter(claim);
         } catch (IOException failed) {
             lock.close();
             throw failed;
@@ -119,6 +121,15 @@ public final class BackupWriter implements AutoCloseable {
         if (!former.equals(cluster)) {
             throw new IOException(root + " holds a backup of cluster " + former + ", and this is cluster " + cluster
                     + ": restore it if this cluster has lost its data, and move it away or name another directory");
+        }
+    }
+
+    private void removeUnfinishedFiles() throws IOException {
+        for (Path folder : DurableFiles.entries(root, BackupDirectory.STATE + "[0-9]*")) {
+            for (Path file :
+                    Files.isDirectory(folder) ? DurableFiles.entries(folder, INCOMING + "*") : List.<Path>of()) {
+                Files.deleteIfExists(file);
+            }
         }
     }
 
@@ -266,14 +277,12 @@ public final class BackupWriter implements AutoCloseable {
         line(BackupDirectory.OWN_SUM + HexFormat.of().formatHex(ownSum.digest()));
         line(BackupDirectory.END);
         sums.close();
-        DurableFiles.sync(root.resolve(state));
-        Path fresh = root.resolve(NEW_SUMS);
-        DurableFiles.sync(fresh);
-        syncFolders(root.resolve(BackupDirectory.BLOBS));
         requireClaim();
-        Files.delete(claim);
+        DurableFiles.sync(root.resolve(state));
+        DurableFiles.sync(claim);
+        syncFolders(root.resolve(BackupDirectory.BLOBS));
         Files.move(
-                fresh,
+                claim,
                 root.resolve(BackupDirectory.SUMS),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
@@ -361,12 +370,11 @@ public final class BackupWriter implements AutoCloseable {
     /** Without a commit, the blobs that were written serve the next attempt. The copy of the store serves nobody, and may have filled the node's own disk. */
     @Override
     public void close() throws IOException {
-        try (lock;
-                sums) {
-            try {
+        try (lock) {
+            try (sums) {
                 save();
             } finally {
-                if (Files.exists(claim)) {
+                if (Files.deleteIfExists(claim)) { // A share may answer a mere question from its cache.
                     DurableFiles.deleteTree(root.resolve(state));
                 }
             }

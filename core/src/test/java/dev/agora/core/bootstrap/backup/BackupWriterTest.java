@@ -49,7 +49,7 @@ final class BackupWriterTest {
         try (Stream<Path> files = Files.walk(home)) {
             assertThat(files.filter(Files::isRegularFile)
                             .map(file -> home.relativize(file).toString()))
-                    .containsExactlyInAnyOrder("SHA256SUMS", "SHA256SUMS.new", "backup.lock", "state-1/table");
+                    .containsExactlyInAnyOrder("SHA256SUMS", "backup.lock", "state-1/table");
         }
     }
 
