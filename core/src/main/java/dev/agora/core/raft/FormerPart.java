@@ -4,7 +4,6 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.reads.ReadIndex;
-import java.util.Arrays;
 import java.util.Optional;
 
 /** Tells the health checks when the cluster still needs what a node was before its {@code cluster.replica} changed (ADR 140). Pure. */
@@ -38,10 +37,6 @@ final class FormerPart {
 
     private static boolean isOfAnotherEpoch(Identity self, LogStatus log, ReadIndex.Group group) {
         return self.held().equals(log.cluster())
-                && self.replica()
-                        .filter(own -> !Arrays.equals(
-                                own.groupId().toByteString().toByteArray(),
-                                group.id().toByteArray()))
-                        .isPresent();
+                && self.replica().filter(own -> !group.is(own.groupId())).isPresent();
     }
 }

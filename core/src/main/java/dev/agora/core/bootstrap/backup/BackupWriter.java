@@ -126,9 +126,10 @@ public final class BackupWriter implements AutoCloseable {
 
     private void removeUnfinishedFiles() throws IOException {
         for (Path folder : DurableFiles.entries(root, BackupDirectory.STATE + "[0-9]*")) {
-            for (Path file :
-                    Files.isDirectory(folder) ? DurableFiles.entries(folder, INCOMING + "*") : List.<Path>of()) {
-                Files.deleteIfExists(file);
+            if (Files.isDirectory(folder)) {
+                for (Path file : DurableFiles.entries(folder, INCOMING + "*")) {
+                    Files.deleteIfExists(file);
+                }
             }
         }
     }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -140,9 +141,17 @@ public final class ReadIndex {
             return new Group(id(division), voters);
         }
 
+        /** Whether it is the group with this id; each epoch has another one. */
+        public boolean is(RaftGroupId other) {
+            return id.equals(id(other));
+        }
+
         private static ByteString id(RaftServer.Division division) {
-            return ByteString.copyFrom(
-                    division.getMemberId().getGroupId().toByteString().asReadOnlyByteBuffer());
+            return id(division.getMemberId().getGroupId());
+        }
+
+        private static ByteString id(RaftGroupId group) {
+            return ByteString.copyFrom(group.toByteString().asReadOnlyByteBuffer());
         }
     }
 }
