@@ -45,6 +45,7 @@ public final class CallContext {
     private @Nullable JmapMethod method;
     private boolean isConfirmed;
     private boolean isUncertain;
+    private boolean hasUnsavedDraft;
     /** Octets that the present call holds. */
     private long held;
 
@@ -204,6 +205,16 @@ public final class CallContext {
     /** An object was created under a creation id. */
     public void created(String creationId, String id) {
         createdIds.put(creationId, id);
+    }
+
+    /** A draft could not be created. */
+    public void draftNotSaved() {
+        hasUnsavedDraft = true;
+    }
+
+    /** Whether a call of this request has failed to create a draft. */
+    public boolean hasUnsavedDraft() {
+        return hasUnsavedDraft;
     }
 
     Map<String, String> createdIds() {

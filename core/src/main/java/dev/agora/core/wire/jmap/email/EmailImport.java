@@ -26,7 +26,11 @@ record EmailImport(BlobAccess blobs, WallClock clock) {
         arguments.account(context);
         arguments.require("emails");
         ObjectNode response = SetMethod.answer(
-                ChangeType.EMAIL, "emails", arguments, context, call -> call.createEach(email -> create(call, email)));
+                ChangeType.EMAIL,
+                "emails",
+                arguments,
+                context,
+                call -> DraftSaving.createEach(call, email -> create(call, email)));
         return response.retain("accountId", "oldState", "newState", "created", "notCreated");
     }
 

@@ -39,7 +39,7 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
 
     @Override
     public void run(SetCall call) {
-        call.createEach(email -> create(call, email));
+        DraftSaving.createEach(call, email -> create(call, email));
         Map<String, EmailChange> changes = new LinkedHashMap<>();
         Map<String, EmailChange> destructions = new LinkedHashMap<>();
         Map<String, ObjectNode> updates = call.updates();
@@ -53,7 +53,7 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
                 call,
                 "notDestroyed",
                 call.destroys(),
-                (id, email) -> destructions.put(id, new EmailChange.Destroy(email.id())));
+                (id, email) -> destructions.put(id, DraftSaving.destruction(call, email)));
         apply(call, changes, destructions);
     }
 
