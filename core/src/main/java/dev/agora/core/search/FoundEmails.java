@@ -64,6 +64,11 @@ public final class FoundEmails implements LongPredicate {
         return emails.getLongSizeInBytes() + (long) ID_OCTETS * latest.size();
     }
 
+    /** All messages but these. */
+    FoundEmails others() {
+        return new FoundEmails(emails, !isOthers, List.of());
+    }
+
     /** These, and all messages beyond those that {@code listed} names one by one. */
     FoundEmails orOutside(FoundEmails listed) {
         Roaring64Bitmap leftOut =

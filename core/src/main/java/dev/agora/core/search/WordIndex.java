@@ -353,6 +353,9 @@ final class WordIndex implements AutoCloseable {
 
     /** Tells of each message id whether the message has the words. */
     FoundEmails find(AccountId account, Words words) {
+        if (words.equals(Words.ANY)) {
+            return found(account, List.of(new TermQuery(EmailDocument.UNKNOWN))).others();
+        }
         List<List<String>> phrases = words.phrases();
         List<Query> all = phrases.stream()
                 .map(phrase -> WordQueries.phrase(Vocabulary.of(account), words.field(), phrase))

@@ -15,6 +15,9 @@ public record Words(Field field, String text) {
     /** Terms of all words and phrases together. Lucene opens a reader of some kilobytes for each, in each field. */
     public static final int MOST_TERMS = 400;
 
+    /** Finds each message whose text the index has read. */
+    public static final Words ANY = new Words(Field.HEADERS, "");
+
     /** Composes the text, as the index has all texts. */
     public Words {
         text = LinearText.composed(text);

@@ -129,6 +129,9 @@ public final class EmailQuery {
 
     /** What the index says of a condition: a message fits only if it is in each of these. */
     private List<FoundEmails> find(AccountId account, EmailFilter condition) {
+        if (condition instanceof EmailFilter.Not) { // A message that the index could not read may have the words.
+            return List.of(find(account, Words.ANY));
+        }
         if (condition instanceof EmailFilter.HasHeader header) {
             FoundEmails named = find(account, Words.headerName(header.name()));
             return Words.inHeader(header.name(), header.text())
@@ -148,7 +151,12 @@ public final class EmailQuery {
         return switch (filter) {
             case EmailFilter.And(var inner) -> inner.stream().flatMap(EmailQuery::forIndex);
             case EmailFilter.Or(var inner) -> inner.stream().flatMap(EmailQuery::forIndex);
-            case EmailFilter.Not(var inner) -> inner.stream().flatMap(EmailQuery::forIndex);
+            case EmailFilter.Not(var inner) -> {
+                List<EmailFilter> denied =
+                        inner.stream().flatMap(EmailQuery::forIndex).toList();
+                // It is asked first: a message that is read in between must not seem to lack its words.
+                yield denied.isEmpty() ? Stream.empty() : Stream.concat(Stream.of(filter), denied.stream());
+            }
             case EmailFilter.HasWords _, EmailFilter.HasHeader _ -> Stream.of(filter);
             case EmailFilter.InMailbox _,
                     EmailFilter.InOther _,

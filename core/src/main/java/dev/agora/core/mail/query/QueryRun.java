@@ -350,7 +350,8 @@ public final class QueryRun {
         return switch (filter) {
             case EmailFilter.And(var filters) -> filters.stream().allMatch(inner -> fits(inner, email));
             case EmailFilter.Or(var filters) -> filters.stream().anyMatch(inner -> fits(inner, email));
-            case EmailFilter.Not(var filters) -> filters.stream().noneMatch(inner -> fits(inner, email));
+            case EmailFilter.Not(var filters) ->
+                hits.mayFit(filter, email.id()) && filters.stream().noneMatch(inner -> fits(inner, email));
             case EmailFilter.InMailbox(MailboxId mailbox) -> email.mailboxes().contains(mailbox);
             case EmailFilter.InOther(Set<MailboxId> mailboxes) ->
                 email.mailboxes().stream().anyMatch(mailbox -> !mailboxes.contains(mailbox));

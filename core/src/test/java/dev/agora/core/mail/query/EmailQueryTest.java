@@ -14,6 +14,7 @@ import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.FoundEmails;
+import dev.agora.core.search.MailSearch;
 import dev.agora.core.search.TextHits;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.search.Words;
@@ -68,6 +69,22 @@ final class EmailQueryTest {
     }
 
     @Test
+    void doesNotSayThatAMessageWithoutItsBytesLacksWords(@TempDir Path folder) {
+        append();
+        EmailFilter other = new EmailFilter.HasWords(new Words(Words.Field.TEXT, "lighthouse"));
+        try (MailSearch search = new MailSearch(
+                folder,
+                node.store,
+                email -> email.id().value() == 1 ? Optional.empty() : node.bodies.readIntact(email))) {
+            assertThat(run(new EmailFilter.Not(List.of(HARBOUR)), search).ids()).isEmpty();
+            assertThat(run(new EmailFilter.Not(List.of(other)), search).ids()).containsExactly("e2");
+            assertThat(run(new EmailFilter.Not(List.of(new EmailFilter.HasFlag("x"))), search)
+                            .ids())
+                    .hasSize(2);
+        }
+    }
+
+    @Test
     void countsThousandsOfLateMessagesAndLeavesAllOut() {
         MailboxId inbox = node.inbox(ANNA).id();
         meanwhile = () -> {
@@ -98,7 +115,11 @@ final class EmailQueryTest {
     }
 
     private Found run(EmailFilter filter) {
-        return new EmailQuery(node.objects, new OvertakenSearch(), new MailboxIndexes(), Duration.ofSeconds(30))
+        return run(filter, new OvertakenSearch());
+    }
+
+    private Found run(EmailFilter filter, WordSearch search) {
+        return new EmailQuery(node.objects, search, new MailboxIndexes(), Duration.ofSeconds(30))
                 .run(ANNA, new EmailQuery.Question(filter, List.of(), false), memory, run -> run.find(Extent.ALL))
                 .orElseThrow();
     }
