@@ -246,7 +246,6 @@ public final class NodeAssembly {
         Sessions sessions = new Sessions(notifier);
         History history = history(replication, bus, sessions);
         NodeSecurity security = security(replication, writer, bus, logins, sessions);
-        ClusterCoordinator coordinator = useCoordinator(replication, writer, bus, tls, busAddress);
         Blobs blobs = MessageBlobs.start(config, closing, replication, writer, clusterTime(replication));
         Bodies bodies = new Bodies(replication.served(), blobs);
         MailServices services = MailServices.start(
@@ -254,6 +253,8 @@ public final class NodeAssembly {
                 closing,
                 new MailServices.Parts(
                         replication, writer, bodies, security.authenticator(), relay, clusterTime(replication)));
+        // After the pushers: once the others hear of its coordinator, they leave this node its accounts.
+        ClusterCoordinator coordinator = useCoordinator(replication, writer, bus, tls, busAddress);
         Listeners listeners = listeners(replication, writer, services, security, sessions);
         security.guard(listeners);
         security.answerMta(config, closing, random);

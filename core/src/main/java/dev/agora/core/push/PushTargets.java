@@ -35,6 +35,7 @@ final class PushTargets extends SystemDefaultDnsResolver {
             "2002::/16",
             "fc00::/7",
             "fe80::/10",
+            "fec0::/10",
             "ff00::/8"));
 
     /** NAT64 passes these on to the IPv4 address in their last four octets (RFC 6052 §2.1). */

@@ -54,7 +54,10 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     private static final Duration REMEMBERED = Duration.ofMinutes(1);
     private static final int MOST_REMEMBERED = 100_000;
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
-    private static final Duration CONFIRMATION = Duration.ofSeconds(2);
+
+    /** Longer than a replica may lag before another node posts for its accounts, or nobody would. */
+    private static final Duration CONFIRMATION = Duration.ofSeconds(10);
+
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
     private static final Duration AFTER_FAILED_READ = Duration.ofSeconds(1);
     private static final int MOST_DOUBLINGS = 12;
