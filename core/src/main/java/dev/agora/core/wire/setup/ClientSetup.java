@@ -128,6 +128,11 @@ public record ClientSetup(Optional<URI> host, int imapsPort, HttpService behind)
                 .replace("\"", "&quot;");
     }
 
+    /** Of the signs that XML has entities for, addresses have these two. */
+    private static String unescaped(String address) {
+        return address.replace("&apos;", "'").replace("&amp;", "&");
+    }
+
     /** Reads Outlook's XML request, of which only the address matters. Confined to its connection. */
     private final class Question implements HttpBody {
         private final HttpExchange exchange;
@@ -147,7 +152,7 @@ public record ClientSetup(Optional<URI> host, int imapsPort, HttpService behind)
         @Override
         public void end() {
             Matcher address = ADDRESS.matcher(body.toString(StandardCharsets.UTF_8));
-            answer(exchange, AUTODISCOVER, address.find() ? address.group(1) : "");
+            answer(exchange, AUTODISCOVER, address.find() ? unescaped(address.group(1)) : "");
         }
     }
 }

@@ -77,11 +77,11 @@ class ClientSetupTest {
                 to("/Autodiscover/Autodiscover.xml")
                         .POST(
                                 HttpRequest.BodyPublishers.ofString(
-                                        "<Autodiscover><Request><EMailAddress>a&b\"{HOST}@example.org</EMailAddress></Request></Autodiscover>")));
+                                        "<Autodiscover><Request><EMailAddress>a&amp;&apos;b\"{HOST}@example.org</EMailAddress></Request></Autodiscover>")));
 
         assertThat(text(found, "Server", 0)).isEqualTo("mail.example.org");
         assertThat(text(found, "Port", 1)).isEqualTo("465");
-        assertThat(text(found, "LoginName", 0)).isEqualTo("a&b\"{HOST}@example.org");
+        assertThat(text(found, "LoginName", 0)).isEqualTo("a&'b\"{HOST}@example.org");
     }
 
     @Test
