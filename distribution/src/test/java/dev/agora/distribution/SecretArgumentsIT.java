@@ -65,6 +65,7 @@ class SecretArgumentsIT {
         List<String> secrets = List.of(
                 "--coordinator.saslPassword=geheim",
                 "--coordinator.token=geheim",
+                "--metrics.otlp-url=https://collector/v1/metrics?sig=geheim",
                 "--coordinator.url=redis://mail:geheim@10.0.0.9:6379");
         assertThat(given(secrets).subList(0, secrets.size())).noneMatch(argument -> argument.contains("geheim"));
 

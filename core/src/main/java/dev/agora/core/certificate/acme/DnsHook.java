@@ -84,7 +84,8 @@ record DnsHook(Path program) implements Proof {
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder hook = new ProcessBuilder(command);
-        hook.environment().keySet().removeIf(name -> name.startsWith("AGORA_")); // The cluster key may be among them.
+        // The cluster key may be among them, and the token of the metrics' collector.
+        hook.environment().keySet().removeIf(name -> name.startsWith("AGORA_") || name.startsWith("OTEL_"));
         try {
             return hook.redirectErrorStream(true).redirectOutput(said.toFile()).start();
         } catch (IOException unable) {

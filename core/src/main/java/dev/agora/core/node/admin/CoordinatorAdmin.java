@@ -205,11 +205,12 @@ public final class CoordinatorAdmin {
         return fields;
     }
 
-    /** A plug-in does not say which of its flags and choices switch TLS off. */
+    /** A plug-in does not say which of its flags and choices switch TLS off, nor which of its texts choose a server. */
     private static boolean mayExposeSecrets(PropertySpec spec) {
         return switch (spec.type()) {
             case ADDRESSES, PEM, FLAG, CHOICE -> true;
-            case TEXT, LIST, NUMBER, DURATION -> false;
+            case TEXT, LIST -> !spec.secret();
+            case NUMBER, DURATION -> false;
         };
     }
 
@@ -219,12 +220,12 @@ public final class CoordinatorAdmin {
                 fields.getOrDefault(spec.key(), spec.defaultValue().orElse("")).strip();
         return switch (spec.type()) {
             case FLAG, CHOICE -> List.of(LinearText.lower(value));
-            case ADDRESSES ->
+            case ADDRESSES, LIST ->
                 Stream.of(value.split(";", -1))
                         .map(String::strip)
                         .filter(entry -> !entry.isEmpty())
                         .toList();
-            case PEM, TEXT, LIST, NUMBER, DURATION -> value.lines().toList();
+            case PEM, TEXT, NUMBER, DURATION -> value.lines().toList();
         };
     }
 

@@ -40,6 +40,15 @@ final class CoordinatorAdminTest {
     }
 
     @Test
+    void sendsNoStoredSecretToAnotherPrimaryOfTheSameSentinels() {
+        assertThatThrownBy(() -> CoordinatorAdmin.withSecrets(
+                        Map.of("serviceName", "hers", "authSecret", "***"),
+                        Map.of("serviceName", "ours", "authSecret", "old"),
+                        List.of(PropertySpec.text("serviceName", "Name of the primary"))))
+                .hasMessageContaining("type them again");
+    }
+
+    @Test
     void takesNoPlaceholderForAPassword() {
         assertThatThrownBy(() -> CoordinatorAdmin.withSecrets(Map.of("authSecret", "***"), Map.of(), List.of()))
                 .hasMessageContaining("none is stored");
