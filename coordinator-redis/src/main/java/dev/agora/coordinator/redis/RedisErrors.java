@@ -95,11 +95,11 @@ final class RedisErrors {
         if (answer.startsWith("NOPERM") || answer.startsWith("DENIED")) {
             return config("NO_RIGHT", where + " denies " + user + ": " + answer + "; mend the rights there");
         }
-        return answer.contains("unknown command")
+        return answer.contains("unknown command") || answer.startsWith("NOPROTO")
                 ? config(
                         "WRONG_KIND_OF_SERVER",
                         where + " lacks a command that is needed: " + answer
-                                + (answer.contains("HELLO")
+                                + (answer.contains("HELLO") || answer.startsWith("NOPROTO")
                                         ? "; set protocolVersion to resp2"
                                         : "; choose the type that fits this server"))
                 : passing("SERVER_NOT_READY", where + " is not ready: " + answer + "; tried again");
