@@ -1,6 +1,7 @@
 package dev.agora.core.bootstrap;
 
 import dev.agora.core.bootstrap.command.AgoraCommand;
+import dev.agora.core.bootstrap.command.NodeFinder;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
@@ -13,7 +14,6 @@ import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.PosixProcess;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -105,7 +105,7 @@ public final class Main {
         return environment.variables().keySet().stream()
                         .filter(name -> !name.equals("AGORA_HOME") && !name.startsWith("AGORA_JAVA_"))
                         .anyMatch(name -> name.startsWith("AGORA_"))
-                || Files.isDirectory(environment.workingDirectory().resolve("data"));
+                || new NodeFinder(environment).hasRunHere();
     }
 
     private static String nearest(CommandLine.ParameterException wrong) {

@@ -12,6 +12,7 @@ import dev.agora.core.admin.AdminStream;
 import dev.agora.core.admin.Paging;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.model.Listing;
+import dev.agora.core.raft.directory.DataDirectory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -125,6 +126,18 @@ class MainTest extends OnCommandLine {
 
         assertThat(started).isEmpty();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("Usage: agora", "cluster");
+    }
+
+    @Test
+    void startsANodeBesideAFolderOfDataOnlyIfOneRanThere() throws IOException {
+        Path folder = Files.createDirectories(directory.resolve("data/other"));
+        assertThat(run()).isEqualTo(ExitCode.OK);
+        assertThat(started).isEmpty();
+
+        Files.createFile(folder.resolve(DataDirectory.IDENTITY));
+
+        assertThat(run()).isEqualTo(ExitCode.OK);
+        assertThat(started).hasSize(1);
     }
 
     @Test

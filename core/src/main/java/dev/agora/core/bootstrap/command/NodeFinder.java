@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the data directory of the running node that a command is meant for. Confined to the command. */
-final class NodeFinder {
+public final class NodeFinder {
     private static final String BELOW = "data";
     private static final String DATA_PATH = "AGORA_DATA_PATH";
 
@@ -35,7 +35,8 @@ final class NodeFinder {
     private final Environment environment;
     private final Path ofTheSystem;
 
-    NodeFinder(Environment environment) {
+    /** Looks in the working directory and the variables of a command. */
+    public NodeFinder(Environment environment) {
         this(environment, OF_THE_SYSTEM);
     }
 
@@ -129,6 +130,12 @@ final class NodeFinder {
 
     private Path absolute(String name) {
         return environment.workingDirectory().resolve(name).toAbsolutePath().normalize();
+    }
+
+    /** Whether a node has left its data below {@code ./data}. Many machines have a folder of that name. */
+    public boolean hasRunHere() {
+        return Files.isReadable(environment.workingDirectory().resolve(BELOW))
+                && folders().stream().anyMatch(NodeFinder::hasNode);
     }
 
     private static boolean hasNode(Path folder) {
