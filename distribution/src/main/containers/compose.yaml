@@ -1,9 +1,9 @@
 # Three nodes on one machine, to try what a cluster does. In the unpacked archive:
-#   export AGORA_CLUSTER_KEY=$(bin/agora cluster key generate)
+#   (umask 077; set -C; echo "AGORA_CLUSTER_KEY=$(bin/agora cluster key generate)" > containers/.env)
 #   docker compose --file containers/compose.yaml up --detach
 #   docker compose --file containers/compose.yaml exec node1 agora cluster status
 x-settings: &settings
-  AGORA_CLUSTER_KEY:
+  AGORA_CLUSTER_KEY: ${AGORA_CLUSTER_KEY:?the first lines of compose.yaml say how to make it}
   # Mail may come from other containers and from this machine, by LMTP.
   AGORA_LMTP_BIND_ADDR: 0.0.0.0
   AGORA_LMTP_TRUSTED_IPS: 172.16.0.0/12;192.168.0.0/16
@@ -11,6 +11,8 @@ x-node: &node
   image: agora
   build: {context: .., dockerfile: containers/Dockerfile}
   restart: unless-stopped
+  # A node may take 20 seconds to stop.
+  stop_grace_period: 30s
 services:
   node1:
     <<: *node

@@ -65,6 +65,8 @@ spec:
           image: agora
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          # Without a request the pods are the first to be evicted. The heap may grow to a quarter of a limit that you set, or else of the machine.
+          resources: {requests: {cpu: 250m, memory: 1Gi}}
           env:
             - {name: AGORA_CLUSTER_KEY, valueFrom: {secretKeyRef: {name: agora, key: key}}}
             # Else the id follows from the pod's first address, which a later pod may get again. The pods are nodes 10, 11 and 12; needs Kubernetes 1.28.

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "key",
         description = {
             "Makes cluster keys, and changes the key of the running cluster:",
-            "  agora cluster key generate > new.key   makes one",
+            "  agora cluster key generate > new.key   makes one; 'umask 077' first",
             "  agora cluster key add new.key          on each node; it never travels between them",
             "  agora cluster key use FINGERPRINT      all nodes seal with it",
             "  agora cluster key remove FINGERPRINT   of the old one: who has only that is shut out"
@@ -121,7 +121,7 @@ final class KeyCommand extends CommandGroup {
             throw new CommandFailure(
                     "the file of the key cannot be read ("
                             + unreadable.getClass().getSimpleName()
-                            + "); 'agora cluster key generate > new.key' makes one",
+                            + "); '(umask 077; agora cluster key generate > new.key)' makes one",
                     ExitCode.USAGE);
         }
     }
