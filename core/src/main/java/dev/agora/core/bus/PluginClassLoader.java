@@ -33,12 +33,12 @@ final class PluginClassLoader extends URLClassLoader {
 
     /** Whether there is a class of that name, with slashes; it is not loaded. */
     boolean has(String name) {
-        String file = name + ".class";
-        return getResource(file) != null || (isLent(name.replace('/', '.')) && node.getResource(file) != null);
+        return getResource(name + ".class") != null || isLent(name.replace('/', '.'));
     }
 
-    private static boolean isLent(String name) {
-        return LENT.stream().anyMatch(name::startsWith);
+    /** Other libraries use SLF4J's packages too, such as slf4j-ext. What the node lacks comes from the jar. */
+    private boolean isLent(String name) {
+        return LENT.stream().anyMatch(name::startsWith) && node.getResource(name.replace('.', '/') + ".class") != null;
     }
 
     @Override

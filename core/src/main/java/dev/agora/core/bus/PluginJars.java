@@ -84,7 +84,19 @@ final class PluginJars {
         }
     }
 
+    /** A provider's static fields may call its libraries, which look for classes as they do within {@link PluginCalls}. */
     private void load(ClassLoader classes, String origin) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(classes);
+        try {
+            takeAll(classes, origin);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
+    private void takeAll(ClassLoader classes, String origin) {
         Iterator<CoordinatorProvider> providers =
                 ServiceLoader.load(CoordinatorProvider.class, classes).iterator();
         boolean more = true;

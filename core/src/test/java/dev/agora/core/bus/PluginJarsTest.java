@@ -30,6 +30,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
 
 /** Plug-ins as jars: each with classes of its own, and none that breaks the node. */
 class PluginJarsTest {
@@ -55,6 +56,27 @@ class PluginJarsTest {
         assertThat(loader.broken()).isEmpty();
         assertThat(health(loader, "One")).contains("AssertionError: 1.0");
         assertThat(health(loader, "Two")).contains("AssertionError: 2.0");
+    }
+
+    @Test
+    void initializesAProviderWithItsOwnContextClassLoader() throws IOException {
+        String type = "CONTEXT == getClass().getClassLoader() ? \"Own\" : \"Other\"";
+        TestJars.plugin(folder.resolve("hub.jar"), type, "", library("1"), _ -> true);
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+
+        assertThat(CoordinatorLoader.find(folder).find("Own")).isPresent();
+        assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(before);
+    }
+
+    @Test
+    void takesFromTheJarWhatTheNodeLacksOfSlf4j() throws Exception {
+        Path jar = TestJars.withClass(folder.resolve("hub.jar"), "org.slf4j.ext.XLogger");
+
+        try (PluginClassLoader classes = new PluginClassLoader(jar, getClass().getClassLoader())) {
+            assertThat(classes.loadClass("org.slf4j.ext.XLogger").getClassLoader())
+                    .isSameAs(classes);
+            assertThat(classes.loadClass("org.slf4j.Logger")).isSameAs(Logger.class);
+        }
     }
 
     @Test

@@ -7,6 +7,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,7 @@ final class TestJars {
                 import dev.agora.spi.*;
                 import dev.agora.spi.support.LinkedCoordinator;
                 public class Provider implements CoordinatorProvider {
+                    static final ClassLoader CONTEXT = Thread.currentThread().getContextClassLoader();
                     public String type() { return %s; }
                     public SpiVersion spiVersion() { return new SpiVersion(1, 0); }
                     public java.util.List<PropertySpec> properties() { return java.util.List.of(); }
@@ -114,6 +117,15 @@ final class TestJars {
             out.write("java.example.Provider\n".getBytes(StandardCharsets.UTF_8));
             out.putNextEntry(new ZipEntry("java/example/Provider.class"));
         }
+    }
+
+    /** A jar with one empty class. */
+    static Path withClass(Path jar, String name) throws IOException {
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry(name.replace('.', '/') + ".class"));
+            out.write(ClassFile.of().build(ClassDesc.of(name), _ -> {}));
+        }
+        return jar;
     }
 
     /** A jar with one entry that says something. */
