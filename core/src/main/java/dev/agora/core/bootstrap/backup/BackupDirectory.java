@@ -40,6 +40,9 @@ public final class BackupDirectory {
     /** Begins the line with the SHA-256 of the lines before it, without their ends. Backups of earlier builds lack it. */
     static final String OWN_SUM = "# sum ";
 
+    /** Begins the line, behind the files, with the number of messages that could not be saved. Absent when there were none. */
+    static final String LACKING = "# lacking ";
+
     /** Patterns of names, which lead nowhere else: of a file of the store, and of a large message. */
     static final String FILE = "[\\w-][\\w.-]*";
 
@@ -103,6 +106,18 @@ public final class BackupDirectory {
                 }
             }
         }
+    }
+
+    /** How many messages were lost or damaged in the cluster when the backup was made; 0 also for backups of earlier builds. */
+    public long lacking() throws IOException {
+        try (BufferedReader lines = lines()) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith(LACKING) && line.matches(LACKING + "\\d{1,18}")) {
+                    return Long.parseLong(line.substring(LACKING.length()));
+                }
+            }
+        }
+        return 0;
     }
 
     /** What is wrong with the list of files, when a copy of it has lost its last lines. */

@@ -272,6 +272,13 @@ public final class BackupWriter implements AutoCloseable {
         return !formerDigests.isEmpty();
     }
 
+    /** Notes in the list how many messages could not be saved. To be called after the last file. */
+    public void lacks(long messages) throws IOException {
+        if (messages > 0) {
+            line(BackupDirectory.LACKING + messages);
+        }
+    }
+
     /** Makes this the backup that the directory holds, and removes what belongs to the former one only. */
     public void commit() throws IOException {
         save();

@@ -121,6 +121,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
                                 + " messages are damaged on all nodes, and the former backup may have them: repair them from it by 'agora restore', or back up into a new directory");
             }
             lacking += unreadable;
+            writer.lacks(lacking);
             writer.commit();
         }
         meter.end();
@@ -169,16 +170,19 @@ final class BackupCommand extends NodeCommand implements Runnable {
                     meter.count(++files[0]);
                 });
                 meter.end();
+                long lacking = backup.lacking();
                 ObjectNode report = NodeOptions.noArguments()
                         .put("cluster", label.get("cluster"))
                         .put("entry", label.get("entry"))
                         .put("made", label.get("made"))
                         .put("files", files[0])
+                        .put("lacking", lacking)
                         .put(BackupDirectory.UNCONFIRMED, label.containsKey(BackupDirectory.UNCONFIRMED));
                 problems.forEach(report.putArray("problems")::add);
                 String words = path + ": cluster " + label.get("cluster") + " at entry " + label.get("entry")
                         + (label.containsKey("made") ? " of " + label.get("made") : "") + ", "
                         + files[0] + " files, " + (problems.isEmpty() ? "all whole" : problems.size() + " not whole")
+                        + (lacking > 0 ? "; it may lack " + lacking + " messages, so keep an older backup" : "")
                         + (label.containsKey(BackupDirectory.UNCONFIRMED)
                                 ? "; made without a majority, so it may lack the newest mail"
                                 : "");

@@ -357,6 +357,7 @@ class BackupsIT {
             assertThat(command.err()).contains("1 messages are lost or damaged");
             assertThat(saved).isNotEmptyFile();
             assertThat(run("backup", "verify", "other")).isZero();
+            assertThat(command.out()).contains("all whole; it may lack 1 messages");
         }
     }
 
