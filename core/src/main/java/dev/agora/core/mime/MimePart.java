@@ -2,6 +2,7 @@ package dev.agora.core.mime;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A part of a message, the message itself among them: its structure over the message's bytes. Immutable. */
 public final class MimePart {
@@ -82,6 +83,29 @@ public final class MimePart {
         return isMultipart()
                 ? Optional.of(body().first(most))
                 : TransferEncoding.decode(structure.labels().encoding(), body(), most);
+    }
+
+    /** Whether it has a file that is not encoded, and that is no lines of text. SMTP would change its CRs and LFs (RFC 2045 §2.9, RFC 3030 §3). */
+    public boolean hasBinaryFile() {
+        if (isMultipart() || structure.embedded().isPresent()) {
+            return Stream.concat(children().stream(), embedded().stream()).anyMatch(MimePart::hasBinaryFile);
+        }
+        return structure.labels().encoding().equals("BINARY")
+                && !type().isType("text")
+                && !type().isType("message")
+                && !isLines(new Window(body()));
+    }
+
+    private static boolean isLines(Window octets) {
+        boolean isAfterCr = false;
+        for (int at = 0; at < octets.size(); at++) {
+            byte octet = octets.at(at);
+            if (octet == 0 || (octet == '\n') != isAfterCr) {
+                return false;
+            }
+            isAfterCr = octet == '\r';
+        }
+        return !isAfterCr;
     }
 
     /** A multipart is never encoded, whatever its header says (RFC 2045 §6.4). */

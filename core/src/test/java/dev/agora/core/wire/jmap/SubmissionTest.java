@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SubmissionTest extends OnJmapNode {
     private static final String ANNA = "anna@example.org";
     private static final String FROM = "From: " + ANNA + "\r\n";
+    private static final String BINARY = "Content-Type: image/png\r\nContent-Transfer-Encoding: binary\r\n\r\n";
 
     @ParameterizedTest
     @ValueSource(
@@ -93,6 +94,21 @@ final class SubmissionTest extends OnJmapNode {
         JsonNode answer = send(FROM + "X-A: a\r\n".repeat(10_000) + "Subject: s\r\n", ANNA);
 
         assertThat(answer.at("/notCreated/s/description").asText()).contains("header is too large");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PNG\r\n\032\n", "a\rb", "a\0b"})
+    void refusesABinaryFileThatSmtpWouldChange(String bytes) throws IOException {
+        String forwarded = "Content-Type: message/rfc822\r\n\r\n" + BINARY + bytes;
+
+        assertThat(send(FROM + forwarded, ANNA).at("/notCreated/s/description").asText())
+                .contains("would arrive damaged");
+    }
+
+    @Test
+    void sendsLinesThatAreOnlyCalledBinary() throws IOException {
+        assertThat(send(FROM + BINARY + "one\r\n", ANNA).path("created").has("s"))
+                .isTrue();
     }
 
     @Test

@@ -69,6 +69,11 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
         if (HeaderForm.addresses(message.envelope().participants().from()).isEmpty()) {
             throw new MethodError("invalidEmail", "the message has no From").about("from");
         }
+        if (message.hasBinaryFile()) {
+            throw new MethodError(
+                    "invalidEmail",
+                    "a part has the transfer encoding binary, and would arrive damaged: attach it anew, or attach its message as application/octet-stream");
+        }
         require(call, authors(message), "forbiddenFrom");
         String sender = given.has(MAIL_FROM)
                 ? given.path(MAIL_FROM).path(EMAIL).asText()
