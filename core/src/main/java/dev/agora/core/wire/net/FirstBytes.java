@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -34,10 +35,11 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
 
     private final ListenerConfig listener;
     private final InetAddress peer;
-    private final UnlistedBalancers balancers;
+    private final Optional<UnlistedBalancers> balancers;
     private boolean isEnded;
 
-    FirstBytes(ListenerConfig listener, InetAddress peer, UnlistedBalancers balancers) {
+    /** @param balancers empty behind a listed balancer, whose clients are not to be listed */
+    FirstBytes(ListenerConfig listener, InetAddress peer, Optional<UnlistedBalancers> balancers) {
         this.listener = listener;
         this.peer = peer;
         this.balancers = balancers;
@@ -59,11 +61,11 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
         String start = bytes.toString(
                 bytes.readerIndex(), Math.min(LOOKED_AT, bytes.readableBytes()), StandardCharsets.ISO_8859_1);
         if (PROXY_HEADER.matcher(start).lookingAt()) {
-            balancers.sentHeader(listener.name(), peer);
+            balancers.ifPresent(unlisted -> unlisted.sentHeader(listener.name(), peer));
             var _ = context.close(); // Without a reply: an MTA would take a 500 for final, and bounce its mail.
             return true;
         }
-        balancers.sentNone(peer);
+        balancers.ifPresent(unlisted -> unlisted.sentNone(peer));
         if (listener.implicitTls() && HTTP.matcher(start).lookingAt()) {
             context.writeAndFlush(Unpooled.copiedBuffer(USE_TLS, StandardCharsets.US_ASCII))
                     .addListener(ChannelFutureListener.CLOSE);

@@ -239,7 +239,7 @@ public class TcpServer implements AutoCloseable {
     private void accept(ListenerConfig listener, SocketChannel channel) {
         Peer peer = new Peer(channel.remoteAddress().getAddress(), address -> gate.admits(address));
         if (!balancers.contains(peer.address())) {
-            channel.pipeline().addLast(new FirstBytes(listener, peer.address(), unlisted));
+            channel.pipeline().addLast(new FirstBytes(listener, peer.address(), Optional.of(unlisted)));
             serve(listener, channel, peer, false);
             return;
         }
@@ -247,6 +247,7 @@ public class TcpServer implements AutoCloseable {
             waiting.known(); // A balancer brings many clients at once.
             ProxyHeader.expect(listener.name(), channel, peer, isSecured -> {
                 waiting.end();
+                channel.pipeline().addLast(new FirstBytes(listener, peer.address(), Optional.empty()));
                 serve(listener, channel, peer, isSecured);
             });
         });

@@ -145,6 +145,13 @@ final class ProxyHeaderTest {
     }
 
     @Test
+    void readsNoLineOfSuchAHandshakeBehindABalancerEither() throws IOException {
+        Socket client = connect(BALANCER, "plain", header("192.0.2.7") + "\026\003\001random\nbytes\n");
+
+        assertThat(client.getInputStream()).asString(StandardCharsets.US_ASCII).doesNotContain("random", "bytes");
+    }
+
+    @Test
     void tellsAClientOfPlainHttpThatThePortSpeaksTls() throws IOException {
         Socket client = connect("127.0.0.8", "tls", "GET / HTTP/1.1\r\nHost: mail\r\n\r\n");
 
