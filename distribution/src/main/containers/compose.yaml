@@ -1,5 +1,5 @@
 # Three nodes on one machine, to try what a cluster does. In the unpacked archive:
-#   (umask 077; set -C; echo "AGORA_CLUSTER_KEY=$(bin/agora cluster key generate)" > containers/.env)
+#   (umask 077; set -C; key=$(bin/agora cluster key generate) && echo "AGORA_CLUSTER_KEY=$key" > containers/.env)
 #   docker compose --file containers/compose.yaml up --detach
 #   docker compose --file containers/compose.yaml exec node1 agora cluster status
 x-settings: &settings

@@ -253,7 +253,6 @@ public final class NodeAssembly {
                 closing,
                 new MailServices.Parts(
                         replication, writer, bodies, security.authenticator(), relay, clusterTime(replication)));
-        // After the pushers: once the others hear of its coordinator, they leave this node its accounts.
         ClusterCoordinator coordinator = useCoordinator(replication, writer, bus, tls, busAddress);
         Listeners listeners = listeners(replication, writer, services, security, sessions);
         security.guard(listeners);
@@ -447,6 +446,7 @@ public final class NodeAssembly {
         return NodeSecurity.start(config, closing, parts, relay, clusterTime(replication));
     }
 
+    /** To be called after the pushers are made: once the others hear of its coordinator, they leave this node its accounts. */
     private ClusterCoordinator useCoordinator(
             Replication replication, OperationWriter writer, ClusterBus bus, NodeCertificate tls, HostPort busAddress) {
         StoredRows rows = new StoredRows(

@@ -13,6 +13,7 @@ import dev.agora.core.search.FoundEmails;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.search.Words;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,11 @@ public final class EmailQuery {
      * @throws NoRoomException when the result and its sort keys are too large for the workspace
      */
     public <T> Optional<T> run(AccountId account, Question question, Workspace workspace, Function<QueryRun, T> read) {
-        List<EmailFilter> wanted = forIndex(question.filter).distinct().toList();
+        // NOT is asked first: a message that the index reads in between must not seem to lack its words.
+        List<EmailFilter> wanted = forIndex(question.filter)
+                .distinct()
+                .sorted(Comparator.comparing(filter -> !(filter instanceof EmailFilter.Not)))
+                .toList();
         // The index answers for this state at least. Mail may arrive before the view below is opened.
         Optional<Position> searched =
                 wanted.isEmpty() ? Optional.empty() : mail.read(account, view -> view.state(ChangeType.EMAIL));
@@ -154,7 +159,6 @@ public final class EmailQuery {
             case EmailFilter.Not(var inner) -> {
                 List<EmailFilter> denied =
                         inner.stream().flatMap(EmailQuery::forIndex).toList();
-                // It is asked first: a message that is read in between must not seem to lack its words.
                 yield denied.isEmpty() ? Stream.empty() : Stream.concat(Stream.of(filter), denied.stream());
             }
             case EmailFilter.HasWords _, EmailFilter.HasHeader _ -> Stream.of(filter);

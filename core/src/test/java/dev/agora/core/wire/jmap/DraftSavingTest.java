@@ -56,15 +56,25 @@ final class DraftSavingTest extends OnJmapNode {
     }
 
     @Test
+    void keepsItWhenAnEarlierCallHadAnOldState() throws IOException {
+        JsonNode answers = thenDestroy("'Email/set', {'ifInState': '1', 'create': {'d': {" + DRAFT + "}}}");
+
+        assertThat(answers.findValuesAsText("type")).containsExactly("stateMismatch", "forbidden");
+    }
+
+    @Test
     void keepsItWhenAnEarlierCallMetAFullDisk() throws IOException {
         String blob =
                 node.call("Email/get", "{'ids': ['e2']}").at("/list/0/blobId").asText();
-        String calls = "[['Email/import', {'emails': {'d': {" + DRAFT + ", 'blobId': '" + blob + "'}}}, '0'],"
-                + "['Email/set', {'destroy': ['e1']}, '1']]";
         node.node.noSpace = Optional.of("the disk of node 1 is short of space");
 
-        JsonNode answers = node.call(Json.read(calls.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+        JsonNode answers = thenDestroy("'Email/import', {'emails': {'d': {" + DRAFT + ", 'blobId': '" + blob + "'}}}");
 
         assertThat(answers.findValuesAsText("type")).containsExactly("serverUnavailable", "forbidden");
+    }
+
+    private JsonNode thenDestroy(String first) throws IOException {
+        String calls = "[[" + first + ", '0'], ['Email/set', {'destroy': ['e1']}, '1']]";
+        return node.call(Json.read(calls.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
     }
 }

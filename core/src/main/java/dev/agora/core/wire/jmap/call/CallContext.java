@@ -45,7 +45,7 @@ public final class CallContext {
     private @Nullable JmapMethod method;
     private boolean isConfirmed;
     private boolean isUncertain;
-    private boolean hasUnsavedDraft;
+    private boolean keepsDrafts;
     /** Octets that the present call holds. */
     private long held;
 
@@ -207,14 +207,14 @@ public final class CallContext {
         createdIds.put(creationId, id);
     }
 
-    /** A draft could not be created. */
-    public void draftNotSaved() {
-        hasUnsavedDraft = true;
+    /** A write has failed that may have been meant to save a draft (ADR 142). */
+    public void keepDrafts() {
+        keepsDrafts = true;
     }
 
-    /** Whether a call of this request has failed to create a draft. */
-    public boolean hasUnsavedDraft() {
-        return hasUnsavedDraft;
+    /** Whether the rest of the request must destroy no draft. */
+    public boolean keepsDrafts() {
+        return keepsDrafts;
     }
 
     Map<String, String> createdIds() {

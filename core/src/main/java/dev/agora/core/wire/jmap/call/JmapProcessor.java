@@ -79,11 +79,11 @@ public final class JmapProcessor {
                 }
                 call(method, call, context);
             } catch (MethodError error) {
-                context.fail(error);
+                refuse(call, error, context);
             } catch (UnavailableException away) {
                 context.fail(MethodError.unreachable(writes(call)));
             } catch (NoRoomException full) {
-                context.fail(new MethodError("requestTooLarge", String.valueOf(full.getMessage())));
+                refuse(call, new MethodError("requestTooLarge", String.valueOf(full.getMessage())), context);
             } catch (SearchNotReadyException later) {
                 context.fail(new MethodError("serverUnavailable", String.valueOf(later.getMessage())));
             } catch (RuntimeException fault) {
@@ -102,6 +102,13 @@ public final class JmapProcessor {
             context.createdIds().forEach(created::put);
         }
         return response;
+    }
+
+    private void refuse(JmapRequest.Call call, MethodError error, CallContext context) {
+        context.fail(error);
+        if (writes(call)) {
+            context.keepDrafts();
+        }
     }
 
     private JmapMethod method(JmapRequest request, JmapRequest.Call call) {

@@ -24,19 +24,19 @@ final class DraftSaving {
                         .propertyStream()
                         .map(Map.Entry::getKey)
                         .anyMatch("$draft"::equalsIgnoreCase)) {
-                    call.context().draftNotSaved();
+                    call.context().keepDrafts();
                 }
                 throw refused;
             }
         });
     }
 
-    /** The change that destroys a message. @throws MethodError when it is a draft, and the request has failed to save one */
+    /** The change that destroys a message. @throws MethodError when it is a draft, and the request may have failed to save one */
     static EmailChange destruction(SetCall call, EmailObject email) {
-        if (call.context().hasUnsavedDraft() && email.flags().contains(Flags.DRAFT)) {
+        if (call.context().keepsDrafts() && email.flags().contains(Flags.DRAFT)) {
             throw new MethodError(
                     "forbidden",
-                    "this draft is kept, for its request has failed to save another; to remove it all the same, ask again without the creation");
+                    "this draft is kept, for an earlier write of the request has failed, and may have been its next version; to remove it, ask for that alone");
         }
         return new EmailChange.Destroy(email.id());
     }
