@@ -1,5 +1,6 @@
 package dev.agora.core.node;
 
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.config.ClusterConfig;
 import dev.agora.core.gossip.LocalNode;
 import dev.agora.core.gossip.engine.GossipConfig;
@@ -37,6 +38,7 @@ final class GossipSetup {
                         cluster.seeds(),
                         Release.VERSION,
                         LogFormats.CURRENT.highest())
+                .withFetching(cluster.replica() != ReplicaKind.NONE) // Until it has looked which files it lacks.
                 .withStarting(true);
     }
 }

@@ -228,7 +228,6 @@ public final class NodeAssembly {
             Replication replication, ClusterBus bus, NodeCertificate tls, HostPort busAddress, AgoraNode node)
             throws Exception {
         OperationWriter writer = writer(replication);
-        replication.raft().keepRemovalsIn(new StoredRemovals(replication.store(), writer));
         closing.add("former keys", FormerKeys.start(replication, writer));
         PositionNotifier notifier = notifier(replication);
         PasswordLogins logins = new PasswordLogins(
@@ -247,6 +246,7 @@ public final class NodeAssembly {
         History history = history(replication, bus, sessions);
         NodeSecurity security = security(replication, writer, bus, logins, sessions);
         Blobs blobs = MessageBlobs.start(config, closing, replication, writer, clusterTime(replication));
+        replication.raft().keepRemovalsIn(new StoredRemovals(replication.store(), writer));
         Bodies bodies = new Bodies(replication.served(), blobs);
         MailServices services = MailServices.start(
                 config,

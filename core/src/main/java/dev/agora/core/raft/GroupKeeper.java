@@ -100,7 +100,7 @@ final class GroupKeeper {
     void beat() {
         RaftServer.Division division = ratis.division();
         Optional<ClusterEpoch> replica = directory.identity().replica();
-        if (division == null || replica.isEmpty() || !division.getInfo().isLeaderReady()) {
+        if (division == null || replica.isEmpty() || !decides(division)) {
             dead.forget();
             return;
         }
