@@ -142,7 +142,7 @@ final class GroupKeeper {
             present.miscast(kinds()).forEach(staying::remove); // Two of those would hand over to each other for ever.
             return handOver(replica, division, staying).isPresent();
         }
-        if (delay(division, node, plan.get()).isPresent()) {
+        if (delay(division, node, plan.get(), true).isPresent()) {
             return false;
         }
         log.info("node {} has another cluster.replica than before, and leaves the group", node);
@@ -165,7 +165,7 @@ final class GroupKeeper {
     /** Answers {@code raft-remove}: an operator's wish that a node leaves the group. */
     JoinAnswer remove(NodeId caller, RemoveRequest request) {
         NodeId node = new NodeId(request.getNode());
-        return answers.of(() -> removeNow(node));
+        return answers.of(() -> removeNow(node, node.equals(caller) || isLive(node)));
     }
 
     private JoinAnswer answer(Founder joiner, JoinRequest request) {
@@ -269,7 +269,8 @@ final class GroupKeeper {
                         .isEmpty();
     }
 
-    private JoinAnswer removeNow(NodeId node) {
+    /** @param runs whether files can be fetched from it. To wait for a node that is down would protect nothing */
+    private JoinAnswer removeNow(NodeId node, boolean runs) {
         RaftServer.Division division = ratis.division();
         Optional<ClusterEpoch> replica = directory.identity().replica();
         if (division == null || replica.isEmpty() || !decides(division)) {
@@ -302,7 +303,7 @@ final class GroupKeeper {
         if (aim != null && !aim.of(node).isEmpty()) {
             return reply(JoinAnswer.Kind.WAIT, "another node is being taken in or out; try again when that is done");
         }
-        Optional<String> delay = delay(division, node, next.get());
+        Optional<String> delay = delay(division, node, next.get(), runs);
         if (delay.isPresent()) {
             return reply(JoinAnswer.Kind.WAIT, delay.get());
         }
@@ -332,10 +333,10 @@ final class GroupKeeper {
     }
 
     /** Why the group cannot change to a plan without this node yet; empty when it can. */
-    private Optional<String> delay(RaftServer.Division division, NodeId node, GroupPlan plan) {
-        return lacksData(node)
-                .or(() -> lacksEntries(division, plan))
-                .or(() -> lacksFiles(plan).filter(_ -> isHolder(node)));
+    private Optional<String> delay(RaftServer.Division division, NodeId node, GroupPlan plan, boolean runs) {
+        return runs
+                ? lacksData(node).or(() -> lacksEntries(division, plan)).or(() -> lacksFiles(plan))
+                : lacksEntries(division, plan);
     }
 
     /** Why some large messages would be on less than a majority of a plan's voters. */
@@ -354,15 +355,10 @@ final class GroupKeeper {
 
     /** Why a node must stay although the log can do without it: large messages are not in the log, and this store may be damaged. */
     private Optional<String> lacksData(NodeId node) {
-        return isHolder(node)
-                ? needOfData
-                        .apply(node)
-                        .map(need -> "node " + directory.identity().node() + " " + need)
-                : Optional.empty();
+        return needOfData.apply(node).map(need -> "node " + directory.identity().node() + " " + need);
     }
 
-    /** Whether files can be fetched from another node. To wait for one that is down would protect nothing. */
-    private boolean isHolder(NodeId node) {
+    private boolean isLive(NodeId node) {
         return membership.view().livePeers().stream()
                 .anyMatch(member -> member.id().equals(node));
     }

@@ -120,6 +120,10 @@ final class BlobFetcher {
         isJoined = now;
     }
 
+    boolean isJoined() {
+        return isJoined;
+    }
+
     /** Number of missing blobs that are overdue, without those that all {@code others} lack too. */
     int backlog(List<NodeId> others) {
         long now = sources.ticker().nanos();

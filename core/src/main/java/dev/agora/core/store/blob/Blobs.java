@@ -226,9 +226,15 @@ public final class Blobs implements BlobListener, AutoCloseable {
         fetcher.joined(now);
     }
 
-    /** Tells {@code listener} each second whether this replica still lacks blobs that it has missed (ADR 140). It must not block. */
+    /** Tells {@code listener} each second whether this replica may lack blobs that it has missed (ADR 140). It must not block. */
     public void watchBacklog(Consumer<Boolean> listener) {
-        var _ = lane.every(BACKLOG_LOOK, () -> listener.accept(backlog().isPresent()));
+        var _ = lane.every(
+                BACKLOG_LOOK, () -> listener.accept(mayLackRows() || backlog().isPresent()));
+    }
+
+    /** Until it has joined, entries that name blobs may be in its log, and not applied yet. */
+    private boolean mayLackRows() {
+        return cached == null && !fetcher.isJoined();
     }
 
     /** What this replica still has to do, in words; empty when it has all files that can be had. */

@@ -63,6 +63,17 @@ class BacklogTest {
     }
 
     @Test
+    void tellsTheOthersUntilItHasJoinedThoughItsRowsNameNothing() {
+        await().atMost(PATIENCE).until(() -> late.blobs.trouble().isEmpty());
+        isFetching.set(false);
+        await().atMost(PATIENCE).untilTrue(isFetching);
+
+        late.blobs.joined(true);
+
+        await().atMost(PATIENCE).untilFalse(isFetching);
+    }
+
+    @Test
     void saysSoAtOnceBeforeItHasJoined() {
         late.name(blob(0));
 
@@ -95,6 +106,7 @@ class BacklogTest {
         late.name(blob(0));
 
         await().atMost(PATIENCE).until(() -> late.blobs.trouble().orElse("").contains("no node in reach"));
+        late.blobs.joined(true);
         isFetching.set(false);
         await().atMost(PATIENCE).untilTrue(isFetching);
         wire.cut.clear();
