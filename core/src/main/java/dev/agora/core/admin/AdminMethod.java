@@ -58,7 +58,7 @@ public record AdminMethod(
                     "had all nodes use the cluster key {fingerprint}{force? by force:}"),
             change(
                     "x:ClusterKey/remove",
-                    "Removes a cluster key that is not in use, on all nodes: whoever has no other key is shut out. Each node is called, and unconfirmed lists those that did not answer. A key that never was in use is removed from this node alone.",
+                    "Removes a cluster key that is not in use, on all nodes: whoever has no other key is shut out. Each node is called, and unconfirmed lists those that did not answer; with groupUnknown that list is incomplete. A key that never was in use is removed from this node alone.",
                     "{\"fingerprint\":\"77e0b4d1\",\"force\":false}",
                     "removed the cluster key {fingerprint}{force? by force:}",
                     "except"),

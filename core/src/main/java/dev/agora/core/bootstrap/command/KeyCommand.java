@@ -163,11 +163,18 @@ final class KeyCommand extends CommandGroup {
     private static int change(NodeOptions node, String method, OnKey named, Function<JsonNode, String> words) {
         JsonNode result =
                 node.call(method, named.arguments(), LIMIT, key -> words.apply(key) + warning(key) + notCutOff(key));
-        return result.path("unconfirmed").isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
+        boolean isDone = result.path("unconfirmed").isEmpty()
+                && !result.path("groupUnknown").asBoolean();
+        return isDone ? ExitCode.OK : ExitCode.TROUBLE;
     }
 
     private static String removed(JsonNode key) {
         String fingerprint = key.path("fingerprint").asText();
+        if (key.path("groupUnknown").asBoolean()) {
+            return "key " + fingerprint
+                    + " is removed here, but this node does not know the others now, and they may accept it."
+                    + " Run this command again once it has joined, or run it on each of them\n";
+        }
         if (!key.path("unconfirmed").isEmpty()) {
             return "key " + fingerprint + " is removed here, but these nodes have not confirmed it: "
                     + nodes(key.path("unconfirmed"))

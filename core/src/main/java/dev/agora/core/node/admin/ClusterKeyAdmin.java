@@ -145,10 +145,11 @@ record ClusterKeyAdmin(
         long end = ticker.nanos() + PATIENCE.toNanos();
         boolean isRemoval = next.removed().stream()
                 .anyMatch(removed -> removed.fingerprint().equals(key));
+        boolean isGroupUnknown = isRemoval && group.get().replicas().isEmpty();
         List<NodeId> silent = isRemoval ? confirmRemoval(except, end) : List.of();
         List<NodeId> late = awaitOthers(next, except, end);
         List<NodeId> unconfirmed = isRemoval ? silent : late;
-        ObjectNode row = row(key);
+        ObjectNode row = row(key).put("groupUnknown", isGroupUnknown);
         unconfirmed.stream().map(NodeId::value).forEach(row.putArray("unconfirmed")::add);
         minority.ifPresent(words -> row.put("warning", words));
         notCutOff(inUse, except).forEach(row.putArray("notCutOff")::add);

@@ -69,6 +69,7 @@ class ClusterKeyAdminTest {
     private CommitOutcome<Applied> outcome =
             new CommitOutcome.Committed<>(new Applied(new OperationResult.Done(), new Position(0), 0));
 
+    private List<NodeId> listeners = REPLICAS;
     private List<NodeId> voters = REPLICAS.subList(0, 1);
     private boolean isCaughtUp = true;
     private boolean isForced;
@@ -275,6 +276,18 @@ class ClusterKeyAdminTest {
     }
 
     @Test
+    void promisesNothingOfTheOthersWhileItsReplicaIsClosed() throws Exception {
+        keychain.change(_ -> ADDED.use(NEW.fingerprint()));
+        voters = List.of();
+        listeners = List.of();
+        isForced = true;
+
+        assertThat(ask("remove", "fingerprint", OLD_NAME).path("groupUnknown").asBoolean())
+                .isTrue();
+        assertThat(keychain.ring().all()).containsExactly(NEW);
+    }
+
+    @Test
     void callsAgainUntilEachRunningNodeHasConfirmed() throws Exception {
         keychain.change(_ -> ADDED.use(NEW.fingerprint()));
         say(2, MemberState.ALIVE, keychain.ring().remove(OLD.fingerprint()));
@@ -339,7 +352,7 @@ class ClusterKeyAdminTest {
                 writer,
                 () -> isCaughtUp,
                 FakeMembership.of(this::view),
-                () -> new LogStatus(Optional.empty(), LogStatus.Role.LEADER, Optional.empty(), 1, 1, voters, REPLICAS),
+                () -> new LogStatus(Optional.empty(), LogStatus.Role.LEADER, Optional.empty(), 1, 1, voters, listeners),
                 removal,
                 ticker);
         return Objects.requireNonNull(admin.handlers().get("x:ClusterKey/" + verb))
