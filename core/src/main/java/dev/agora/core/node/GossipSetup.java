@@ -1,6 +1,5 @@
 package dev.agora.core.node;
 
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.config.ClusterConfig;
 import dev.agora.core.gossip.LocalNode;
 import dev.agora.core.gossip.engine.GossipConfig;
@@ -8,6 +7,7 @@ import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.Release;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.store.command.LogFormats;
 

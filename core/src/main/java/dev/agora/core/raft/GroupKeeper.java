@@ -165,7 +165,7 @@ final class GroupKeeper {
     /** Answers {@code raft-remove}: an operator's wish that a node leaves the group. */
     JoinAnswer remove(NodeId caller, RemoveRequest request) {
         NodeId node = new NodeId(request.getNode());
-        return answers.of(() -> removeNow(node, node.equals(caller) || isLive(node)));
+        return answers.of(() -> removeNow(node, caller));
     }
 
     private JoinAnswer answer(Founder joiner, JoinRequest request) {
@@ -269,8 +269,7 @@ final class GroupKeeper {
                         .isEmpty();
     }
 
-    /** @param runs whether files can be fetched from it. To wait for a node that is down would protect nothing */
-    private JoinAnswer removeNow(NodeId node, boolean runs) {
+    private JoinAnswer removeNow(NodeId node, NodeId caller) {
         RaftServer.Division division = ratis.division();
         Optional<ClusterEpoch> replica = directory.identity().replica();
         if (division == null || replica.isEmpty() || !decides(division)) {
@@ -303,7 +302,7 @@ final class GroupKeeper {
         if (aim != null && !aim.of(node).isEmpty()) {
             return reply(JoinAnswer.Kind.WAIT, "another node is being taken in or out; try again when that is done");
         }
-        Optional<String> delay = delay(division, node, next.get(), runs);
+        Optional<String> delay = delay(division, node, next.get(), node.equals(caller) || runs(division, node));
         if (delay.isPresent()) {
             return reply(JoinAnswer.Kind.WAIT, delay.get());
         }
@@ -332,24 +331,40 @@ final class GroupKeeper {
                 .build();
     }
 
-    /** Why the group cannot change to a plan without this node yet; empty when it can. */
+    /**
+     * Why the group cannot change to a plan without this node yet; empty when it can. A change to voters that have not caught up would stop all mail.
+     *
+     * @param runs whether files can be fetched from the node. To wait for one that is down would protect nothing
+     */
     private Optional<String> delay(RaftServer.Division division, NodeId node, GroupPlan plan, boolean runs) {
-        return runs
-                ? lacksData(node).or(() -> lacksEntries(division, plan)).or(() -> lacksFiles(plan))
-                : lacksEntries(division, plan);
+        Set<NodeId> able = caughtUp(division);
+        able.retainAll(live(plan));
+        Optional<String> lacksEntries = Optional.of(
+                        "a voter that stays is still catching up, or its replica does not answer")
+                .filter(_ -> !plan.canCommit(able));
+        return runs ? lacksData(node).or(() -> lacksEntries).or(() -> lacksFiles(plan, able)) : lacksEntries;
     }
 
-    /** Why some large messages would be on less than a majority of a plan's voters. */
-    private Optional<String> lacksFiles(GroupPlan plan) {
+    /** This node, and the voters that answer it and have about all entries. */
+    private Set<NodeId> caughtUp(RaftServer.Division division) {
+        Set<NodeId> voters = new HashSet<>(names(group.caughtUpVoters(division, settings.electionTimeout())));
+        voters.add(directory.identity().node());
+        return voters;
+    }
+
+    /** Why some large messages would be on less than a majority of a plan's voters. One that has not applied its entries does not know what it lacks. */
+    private Optional<String> lacksFiles(GroupPlan plan, Set<NodeId> able) {
         List<NodeId> fetching = membership.view().live().stream()
-                .filter(member -> member.metadata().isFetching())
+                .filter(member ->
+                        member.metadata().isFetching() || member.metadata().isBehind())
                 .map(Member::id)
                 .filter(names(plan.voters())::contains)
                 .toList();
-        Set<NodeId> complete = live(plan);
+        Set<NodeId> complete = new HashSet<>(able);
         fetching.forEach(complete::remove);
-        return Optional.of("voters " + fetching
-                        + " stay, and still lack large messages; 'agora cluster explain' tells more")
+        return Optional.of(
+                        "voters " + fetching
+                                + " stay, and still lack large messages, or have not caught up; 'agora cluster explain' tells more")
                 .filter(_ -> !plan.canCommit(complete));
     }
 
@@ -358,19 +373,11 @@ final class GroupKeeper {
         return needOfData.apply(node).map(need -> "node " + directory.identity().node() + " " + need);
     }
 
-    private boolean isLive(NodeId node) {
+    /** Gossip alone would take a node for dead whose UDP port is blocked. */
+    private boolean runs(RaftServer.Division division, NodeId node) {
         return membership.view().livePeers().stream()
-                .anyMatch(member -> member.id().equals(node));
-    }
-
-    /** Why the voters of a plan could commit nothing yet. A change to them would stop all mail until a copy of the data is done. */
-    private Optional<String> lacksEntries(RaftServer.Division division, GroupPlan plan) {
-        Set<NodeId> able = new HashSet<>(Set.of(directory.identity().node()));
-        group.caughtUpVoters(division, settings.electionTimeout()).forEach(voter -> able.add(voter.node()));
-        able.retainAll(live(plan));
-        return plan.canCommit(able)
-                ? Optional.empty()
-                : Optional.of("a voter that stays is still catching up, or its replica does not answer");
+                        .anyMatch(member -> member.id().equals(node))
+                || caughtUp(division).contains(node);
     }
 
     /** Has the directories of a node noted as removed, also one that is not in the group yet; returns whether they are. */

@@ -168,6 +168,19 @@ class GroupChangeIT {
     }
 
     @Test
+    void takesNoVoterThatIsBehindForOneThatHasAllLargeMessages() throws Exception {
+        cluster.start(2, "n2", SEEDS);
+        cluster.start(3, "n3", SEEDS);
+        RecoveryIT.awaitVoters(cluster, 3);
+
+        cluster.say(SECOND, said -> said.withBehind(true));
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThatThrownBy(() -> first.remove(new NodeId(3), Duration.ofSeconds(1)))
+                        .hasMessageContaining("voters [2] stay"));
+    }
+
+    @Test
     void removesAStoppedVoterThoughOneThatStaysLacksLargeMessages() throws Exception {
         cluster.start(2, "n2", SEEDS);
         cluster.start(3, "n3", SEEDS);

@@ -38,6 +38,7 @@ final class Faults {
             new NarrowLinks(),
             new FarReplica(),
             new ReplicaPromoted(),
+            new LeaveAtAStart(),
             new CutAtFirstStart(),
             new DiskWiped(),
             new SlowJoiner(),
