@@ -173,15 +173,15 @@ class MainTest extends OnCommandLine {
 
         Path data = Files.createDirectories(directory.resolve("data/one"));
         AtomicInteger asked = new AtomicInteger();
-        AdminHandler status = _ ->
-                tree("{\"mail\":{\"taken\":" + (asked.incrementAndGet() > 2) + "},\"time\":\"2026-12-17T15:10:00Z\"}");
+        AdminHandler status = _ -> tree("{\"mail\":{\"taken\":" + (asked.incrementAndGet() > 2) + "},\"starting\":"
+                + (asked.get() < 4) + ",\"time\":\"2026-12-17T15:10:00Z\"}");
         try (AdminServer server = AdminServers.start(data, Map.of("x:Cluster/get", status))) {
             assertThat(server.socket()).exists();
             assertThat(run("wait")).isEqualTo(ExitCode.OK);
             assertThat(asked).hasValue(1);
             assertThat(run("wait", "--ready")).isEqualTo(ExitCode.OK);
         }
-        assertThat(asked).hasValue(3);
+        assertThat(asked).hasValue(4);
     }
 
     @Test

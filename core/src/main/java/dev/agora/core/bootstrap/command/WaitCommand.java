@@ -51,17 +51,22 @@ final class WaitCommand extends NodeCommand implements Callable<Integer> {
     private String look() {
         try {
             JsonNode status = node.ask("x:Cluster/get", NodeOptions.noArguments());
-            return !isForMail || StatusSummary.takesMail(status)
-                    ? ""
-                    : StatusSummary.of(status, ZoneId.systemDefault(), Colours.NONE)
-                            .lines()
-                            .findFirst()
-                            .orElse("");
+            return isForMail ? hindrance(status) : "";
         } catch (CommandFailure notYet) {
             if (notYet.exitCode() == ExitCode.USAGE) {
                 throw notYet;
             }
             return String.valueOf(notYet.getMessage());
         }
+    }
+
+    private static String hindrance(JsonNode status) {
+        if (StatusSummary.takesMail(status)) {
+            return status.path("starting").asBoolean() ? "the node opens its ports" : "";
+        }
+        return StatusSummary.of(status, ZoneId.systemDefault(), Colours.NONE)
+                .lines()
+                .findFirst()
+                .orElse("");
     }
 }

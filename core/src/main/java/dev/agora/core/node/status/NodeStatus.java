@@ -51,12 +51,14 @@ public record NodeStatus(
 
     /** The answer of {@code x:Cluster/get}. With {@code isFresh} the others are asked first, which takes a second when one is silent. */
     public ObjectNode json(boolean isFresh) {
+        MembershipView asked = membership.view(); // A node that comes back during the calls has not been asked.
         Map<NodeId, Long> silent = vitals.unanswered(isFresh);
         LogStatus log = raft.status();
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         service.write(status, raft.readiness().now(), log.voters(), membership.view());
         status.put("node", membership.view().self().id().value());
         status.put("boot", membership.view().self().boot().toString());
+        status.put("starting", asked.self().metadata().isStarting());
         status.put("cluster", log.cluster().map(Object::toString).orElse(null));
         status.put("otherCluster", raft.otherCluster());
         status.put("role", log.role().name().toLowerCase(Locale.ROOT));
@@ -70,7 +72,7 @@ public record NodeStatus(
         log.listeners().forEach(listener -> listeners.add(listener.value()));
         ArrayNode members = status.putArray("members");
         membership.view().members().forEach(member -> members.add(member(member)));
-        troubles(log, silent, this::toldBy).write(status);
+        troubles(asked, log, silent, this::toldBy).write(status);
         List<String> drift = drift();
         drift.forEach(status.putArray("drift")::add);
         drift.forEach(status.withArrayProperty("warnings")::add);
@@ -90,7 +92,7 @@ public record NodeStatus(
 
     /** What {@code /healthz/ready} and the metrics show: this node's own checks, and what gossip says of the others. Asks no other node. */
     public List<HealthCheck> checks() {
-        TroubleList seen = troubles(raft.status(), Map.of(), _ -> Stream.empty());
+        TroubleList seen = troubles(membership.view(), raft.status(), Map.of(), _ -> Stream.empty());
         List<HealthCheck> all = new ArrayList<>(vitals.health().get());
         all.add(new HealthCheck("members", false, seen.words(Trouble.SILENT)));
         all.add(new HealthCheck(Trouble.FLAPPING, false, seen.words(Trouble.FLAPPING)));
@@ -98,8 +100,8 @@ public record NodeStatus(
     }
 
     /** What this node finds wrong with the others, and what they have {@code told}; the {@code silent} ones have left a call unanswered. */
-    private TroubleList troubles(LogStatus log, Map<NodeId, Long> silent, Function<NodeId, Stream<Trouble>> told) {
-        MembershipView view = membership.view();
+    private TroubleList troubles(
+            MembershipView view, LogStatus log, Map<NodeId, Long> silent, Function<NodeId, Stream<Trouble>> told) {
         Set<NodeId> answering = view.members().stream()
                 .filter(member -> member.state() == MemberState.ALIVE && !silent.containsKey(member.id()))
                 .map(Member::id)
