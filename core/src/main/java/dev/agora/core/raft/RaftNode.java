@@ -243,7 +243,7 @@ public final class RaftNode implements AutoCloseable {
         keeper.prepareRemoval(need);
     }
 
-    /** Where it is noted which directories an operator removed. Until this is called the node, as leader, lets nobody join or leave. */
+    /** Where it is noted which directories an operator removed. Until this is called the node, as leader, lets nobody join or leave, so {@link #prepareRemoval} comes first. */
     public void keepRemovalsIn(Removals removals) {
         keeper.keepRemovalsIn(removals);
     }
