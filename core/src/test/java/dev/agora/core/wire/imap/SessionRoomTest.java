@@ -82,6 +82,19 @@ final class SessionRoomTest {
     }
 
     @Test
+    void goesOnNotifyingWhileOthersFillTheRoom() throws IOException {
+        try (Socket socket = connect()) {
+            send(socket, "a LOGIN anna secret\r\nb NOTIFY SET (personal (MessageNew MessageExpunge))\r\n");
+            var _ = Loopback.readUntil(socket.getInputStream(), "b OK");
+            var _ = kept.of(new AccountId(1)).take(100_000);
+
+            node.fill(new AccountId(1), 1, _ -> "Subject: news\r\n\r\n");
+
+            assertThat(Loopback.readUntil(socket.getInputStream(), "* STATUS")).doesNotContain("OVERFLOW");
+        }
+    }
+
+    @Test
     void countsTheNamesThatNotifyKeeps() throws IOException {
         String fields = " NOTIFY SET (selected (MessageNew (BODY.PEEK[HEADER.FIELDS (%sto)]) MessageExpunge))\r\n";
         String mailboxes = (" (mailboxes (" + "a ".repeat(255) + "b) (MailboxName))").repeat(16);

@@ -134,7 +134,11 @@ public final class Commands {
         Optional<MessageSet> uids = command instanceof ImapCommand.Changing change && change.uid()
                 ? Optional.of(change.set())
                 : command instanceof ImapCommand.Expunge expunge ? expunge.uids() : Optional.empty();
-        return uids.filter(client.selected()::mayLackSomeOf).isPresent();
+        // RFC 5465 §5: without notifications a client reads a snapshot. Its "*" must not reach mail that its FETCH did
+        // not show.
+        return uids.filter(client.selected()::mayLackSomeOf)
+                .filter(set -> client.news.wantsMessages() || !client.selected().endsAtLastKnown(set))
+                .isPresent();
     }
 
     private static Stake stakeOf(ImapCommand command) {

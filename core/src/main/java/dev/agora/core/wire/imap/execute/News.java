@@ -170,7 +170,8 @@ final class News {
                     !asksForVanished && mayTellFlags(command));
         }
         if (!wantsMessages() && asksForVanished) {
-            tellAll(true);
+            var _ = arrived();
+            client.selected().updates().tell(new Updates.Manner(true, true, false));
         }
         return !client.connection.isClosing();
     }
@@ -305,7 +306,7 @@ final class News {
     }
 
     /** Whether the client wants to hear of messages in the selected mailbox when it does not ask. */
-    private boolean wantsMessages() {
+    boolean wantsMessages() {
         return notifications == null || ofSelected().isPresent();
     }
 

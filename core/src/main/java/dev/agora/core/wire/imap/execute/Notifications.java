@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class Notifications {
 
     private Map<MailboxId, MailboxInfo> known;
     private Position metadata;
+    private long heldOctets;
 
     /** The names of the mailboxes in {@link #known}. */
     private final NavigableSet<String> names = new TreeSet<>();
@@ -89,10 +91,11 @@ final class Notifications {
     }
 
     private boolean takeRoom(Collection<MailboxInfo> mailboxes) {
-        close();
         long octets = MailboxInfo.heapOctets(mailboxes)
                 + groups.stream().mapToLong(EventGroup::heapOctets).sum();
-        boolean isTaken = octets == 0 || room.take(octets);
+        // What it has stays its own: a moment in which others fill the room must not end its notifications for good.
+        boolean isTaken = room.take(octets - heldOctets) || octets <= heldOctets;
+        heldOctets = octets;
         if (!isTaken) {
             close();
         }
@@ -102,6 +105,7 @@ final class Notifications {
     /** Gives the room back. */
     void close() {
         room.giveBack();
+        heldOctets = 0;
     }
 
     private static SortedMap<MailboxId, MailboxInfo> byId(Overview overview) {
@@ -162,6 +166,8 @@ final class Notifications {
 
     private void tell(Overview now) {
         Map<MailboxId, MailboxInfo> before = known;
+        Map<String, MailboxId> bearers = new HashMap<>();
+        before.values().forEach(old -> bearers.put(old.name(), old.id()));
         known = byId(now);
         names.clear();
         now.mailboxes().forEach(info -> names.add(info.name()));
@@ -193,7 +199,10 @@ final class Notifications {
                 }
                 tellMessages(old, info);
             }
-            if (old == null && info.messages() > 0) {
+            // RFC 5465 §5.1: the name may have had another UIDVALIDITY, and no LIST tells this client so.
+            boolean isNewBearer = !info.id().equals(bearers.get(info.name()));
+            if ((old == null && info.messages() > 0)
+                    || (isNewBearer && !isOwn && !wants(info, MailEvent.MAILBOX_NAME))) {
                 status(info);
             }
         }

@@ -192,6 +192,13 @@ final class SelectedMailbox implements FlagIndex.Reader {
                 || namedByUid(set).isEmpty();
     }
 
+    /** Whether a set of UIDs has {@code *}, and no number beyond the last UID that this session knows. {@code 1:*} always does. */
+    boolean endsAtLastKnown(MessageSet set) {
+        return set instanceof MessageSet.Named(SequenceSet given)
+                && given.hasLargest()
+                && !given.exceeds(Math.max(1, uids().last()));
+    }
+
     /** The messages that a command names; empty when it was answered: a number that no message has is a mistake of the client (RFC 9051 §9 seq-number), a UID is not. */
     Optional<UidSet> named(String tag, MessageSet set, boolean uid) {
         return named(tag, set, uid, uids());

@@ -198,8 +198,11 @@ final class Updates {
     }
 
     private void tellArrived() {
-        List<FetchItem> items = client.news.itemsOfArrivals();
+        List<FetchItem> items = new ArrayList<>(client.news.itemsOfArrivals());
         if (!items.isEmpty()) {
+            if (client.enabled.isRev2 && !items.contains(FetchItem.Simple.UID)) {
+                items.addFirst(FetchItem.Simple.UID); // RFC 9051 §7.5.2.
+            }
             MessageTelling telling = new MessageTelling(client, mailbox);
             MessageTelling.Plan plan = telling.plan(items);
             mailbox.withContents(unfetched.and(mailbox.uids()), message -> telling.tell(message, plan));
