@@ -114,6 +114,11 @@ final class KafkaLink implements Link {
     }
 
     @Override
+    public String firstTrouble() {
+        return topic.trouble().orElse("");
+    }
+
+    @Override
     public String tend() throws InterruptedException {
         try {
             read();

@@ -18,7 +18,7 @@ public final class KafkaProvider implements CoordinatorProvider {
 
     @Override
     public SpiVersion spiVersion() {
-        return new SpiVersion(1, 3);
+        return new SpiVersion(1, 4);
     }
 
     @Override

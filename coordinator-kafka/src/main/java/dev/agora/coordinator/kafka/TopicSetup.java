@@ -18,8 +18,11 @@ import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -95,12 +98,13 @@ final class TopicSetup {
                     if (failure == null) {
                         return Optional.ofNullable(found.get(resource));
                     }
-                    if (!(KafkaErrors.unwrapped(failure) instanceof AuthorizationException)) {
+                    Throwable cause = KafkaErrors.unwrapped(failure);
+                    if (!(cause instanceof AuthorizationException || cause instanceof UnsupportedVersionException)) {
                         throw new CompletionException(failure);
                     }
                     if (told.compareAndSet(false, true)) {
                         LOG.warn(
-                                "{} lacks the right DESCRIBE_CONFIGS on topic {}: its retention,"
+                                "{} lacks the right DESCRIBE_CONFIGS on topic {}, or the brokers lack that request: its retention,"
                                         + " cleanup.policy, min.insync.replicas and max.message.bytes are not checked",
                                 settings.security().who(),
                                 topic);
@@ -126,7 +130,11 @@ final class TopicSetup {
             admin.createTopics(List.of(created)).all().get();
             LOG.info("topic {} created: partitions {}, retention {} ms", topic, asked.partitions(), retention);
         } catch (ExecutionException e) {
-            if (!(KafkaErrors.unwrapped(e) instanceof TopicExistsException)) { // another node was first
+            Throwable cause = KafkaErrors.unwrapped(e);
+            if (cause.getClass() == InvalidConfigurationException.class) { // Elsewhere it stands for an unreadable key.
+                throw new ExecutionException(new PolicyViolationException(cause.getMessage(), cause));
+            }
+            if (!(cause instanceof TopicExistsException)) { // another node was first
                 throw e;
             }
         }

@@ -1,6 +1,7 @@
 package dev.agora.coordinator.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.coordinator.kafka.TestNodes.Node;
@@ -18,12 +19,19 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
+import org.apache.kafka.clients.admin.DescribeConfigsResult;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.internals.KafkaFutureImpl;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -84,6 +92,26 @@ class KafkaTopicTest {
     }
 
     @Test
+    void usesOneWhoseBrokersDescribeNoConfiguration() throws Exception {
+        create(Map.of(), 1);
+        KafkaFuture<Config> failed = failed(new UnsupportedVersionException("no DESCRIBE_CONFIGS"));
+
+        TopicState state = setUp("describeConfigs", new DescribeConfigsResult(Map.of(resource, failed)) {});
+
+        assertThat(state.trouble()).isEmpty();
+    }
+
+    @Test
+    void blamesNoCertificateWhenTheBrokersRefuseItsConfiguration() {
+        KafkaFuture<CreateTopicsResult.TopicMetadataAndConfig> failed =
+                failed(new InvalidConfigurationException("cannot set segment.ms"));
+
+        assertThatThrownBy(() -> setUp("createTopics", new CreateTopicsResult(Map.of(nodes.topic(), failed)) {}))
+                .hasCauseInstanceOf(PolicyViolationException.class)
+                .hasMessageContaining("segment.ms");
+    }
+
+    @Test
     void usesOneFoundOtherwiseThanAskedAndStaysUpWithARemark() throws Exception {
         create(Map.of("retention.ms", "604800000"), 2);
         Map<String, String> asked = Map.of("brokers", broker.plain(), "partitions", "4");
@@ -111,6 +139,9 @@ class KafkaTopicTest {
         create(Map.of("cleanup.policy", "compact"), 1);
         Node one = nodes.started(1, Map.of("brokers", broker.plain()));
         one.awaitHealth(Degraded.class);
+        assertThat(one.reporter().healths())
+                .as("a live switch goes on at the first Up")
+                .noneMatch(Up.class::isInstance);
         assertThat(one.coordinator().health())
                 .isInstanceOfSatisfying(
                         Degraded.class,
@@ -193,6 +224,24 @@ class KafkaTopicTest {
         await().atMost(TestNodes.PATIENCE).until(() -> two.taken().contains(later));
         one.awaitUp();
         two.awaitUp();
+    }
+
+    /** Sets the topic up at brokers that give this answer to one kind of request. */
+    private TopicState setUp(String request, Object answer) throws Exception {
+        Admin odd = (Admin) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Admin.class},
+                (_, method, arguments) -> method.getName().equals(request) ? answer : method.invoke(admin, arguments));
+        try (TestContext context = TestContext.of(1, new KafkaProvider(), Map.of("brokers", broker.plain()))
+                .useTopic(nodes.topic())) {
+            return new TopicSetup(KafkaSettings.of(context.settings()), context).require(odd);
+        }
+    }
+
+    private static <T> KafkaFuture<T> failed(Exception failure) {
+        KafkaFutureImpl<T> future = new KafkaFutureImpl<>();
+        future.completeExceptionally(failure);
+        return future;
     }
 
     private void create(Map<String, String> config, int partitions) throws Exception {

@@ -225,7 +225,7 @@ final class SwitchPlan {
     }
 
     private void lead(long epoch, Observed seen, long nowNanos, List<SwitchEffect> effects) {
-        if (allReport(seen, epoch, Stage.READY)) {
+        if (allReport(seen, epoch, Stage.READY) && seen.besideTrouble().isEmpty()) {
             propose(new Propose(new CoordinatorStep.Switch(epoch)), nowNanos, effects);
             return;
         }
