@@ -23,7 +23,9 @@ import org.bouncycastle.asn1.x500.X500Name;
  * ends it is the removal of the key. Immutable; safe for all threads.
  */
 public final class ClusterAuthority {
-    private static final Instant BEGINS = Instant.parse("2020-01-01T00:00:00Z");
+    /** The start of every certificate's validity. */
+    public static final Instant BEGINS = Instant.parse("2020-01-01T00:00:00Z");
+
     private static final Instant ENDS = Instant.parse("2120-01-01T00:00:00Z");
     private static final int SERIAL_BYTES = 16;
     private static final int ID_BYTES = 8;

@@ -8,9 +8,13 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Date;
 import java.util.List;
+import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -36,12 +40,28 @@ public final class TrustAnchors {
     /** Trusts these authorities and no others. */
     public static X509ExtendedTrustManager manager(Collection<? extends Certificate> authorities)
             throws IOException, GeneralSecurityException {
+        return managerOf(storeOf(authorities));
+    }
+
+    /** The same, but it judges each certificate's validity at {@code time}, whatever the machine's clock shows. */
+    public static X509ExtendedTrustManager managerAt(Instant time, Collection<? extends Certificate> authorities)
+            throws IOException, GeneralSecurityException {
+        PKIXBuilderParameters rules = new PKIXBuilderParameters(storeOf(authorities), null);
+        rules.setDate(Date.from(time));
+        rules.setRevocationEnabled(false);
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(new CertPathTrustManagerParameters(rules));
+        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+    }
+
+    private static KeyStore storeOf(Collection<? extends Certificate> authorities)
+            throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         for (Certificate authority : authorities) {
             store.setCertificateEntry("authority-" + store.size(), authority);
         }
-        return managerOf(store);
+        return store;
     }
 
     /** The context of a client that shows no certificate of its own. */

@@ -10,6 +10,7 @@ import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wireformat.clock.ClockAnswer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +46,9 @@ public final class ClusterClock implements WallClock, AutoCloseable {
     /** The clock of a node that does not vote moves no time, and that node notices a jump of it by itself. */
     private static final Duration BYSTANDER_AGE = Duration.ofMinutes(1);
 
+    /** Clocks that show less have lost their time, as without a battery. Even a majority of them dates no mail and revives no token. */
+    private static final Instant EARLIEST = Instant.parse("2020-01-01T00:00:00Z");
+
     private final WallClock machine;
     private final Ticker ticker;
     private final Membership membership;
@@ -75,7 +79,7 @@ public final class ClusterClock implements WallClock, AutoCloseable {
      *
      * @param machine this machine's clock
      * @param voters the voters of the group; empty while this node is in none
-     * @param commandTime that of the last entry; asked only while the voters' clocks contradict each other, and may block
+     * @param commandTime that of the last entry; asked only while the voters' clocks contradict each other or have lost their time, and may block
      */
     public ClusterClock(
             WallClock machine,
@@ -196,6 +200,7 @@ public final class ClusterClock implements WallClock, AutoCloseable {
         readings.forEach((node, reading) -> clocks.put(node, reading.at(now)));
         clocks.put(self(), machine.instant());
         agreed = ClockComparison.time(clocks, voters.get(), TOLERANCE, () -> believed(now))
+                .map(time -> time.isBefore(EARLIEST) ? Collections.max(List.of(time, believed(now))) : time)
                 .map(time -> new Reading(time, now))
                 .orElse(null);
         if (agreed != null) {

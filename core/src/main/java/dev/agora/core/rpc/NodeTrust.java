@@ -1,5 +1,6 @@
 package dev.agora.core.rpc;
 
+import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.crypto.Pem;
 import dev.agora.core.crypto.TrustAnchors;
 import dev.agora.spi.TlsMaterial;
@@ -42,10 +43,10 @@ public final class NodeTrust {
         return build(SslContextBuilder.forServer(keyManager(tls)).clientAuth(ClientAuth.REQUIRE), tls);
     }
 
-    /** Trusts the authorities of the key ring and checks the name that the connection asks for. */
+    /** Trusts the authorities of the key ring and checks the name that the connection asks for. The clock has no say: a node learns over these connections that its own is wrong. */
     public static X509ExtendedTrustManager trustManager(TlsMaterial tls) {
         try {
-            return TrustAnchors.manager(certificates(tls.trustedPem()));
+            return TrustAnchors.managerAt(ClusterAuthority.BEGINS, certificates(tls.trustedPem()));
         } catch (GeneralSecurityException | IOException unreadable) {
             throw new IllegalArgumentException("the cluster's authorities cannot be read", unreadable);
         }

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.Signature;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -52,6 +53,18 @@ class ClusterAuthorityTest {
                 .contains("node-12.agora", "192.0.2.7", "mx.example.org", "localhost", "127.0.0.1");
         assertThat(authority.getBasicConstraints()).isZero();
         assertThat(leaf.getBasicConstraints()).isEqualTo(-1);
+    }
+
+    @Test
+    void isTrustedByTheTimeThatIsGivenAndNotByTheClock() throws Exception {
+        TlsMaterial issued = authority(KeyRing.of(KEY), 1).issue(NODE, List.of());
+        List<X509Certificate> trusted = List.of(certificate(issued.trustedPem()));
+        X509Certificate[] chain = {certificate(issued.chainPem())};
+
+        TrustAnchors.managerAt(ClusterAuthority.BEGINS, trusted).checkClientTrusted(chain, "UNKNOWN");
+
+        assertThatThrownBy(() -> TrustAnchors.managerAt(Instant.EPOCH, trusted).checkClientTrusted(chain, "UNKNOWN"))
+                .isInstanceOf(CertificateException.class);
     }
 
     @Test

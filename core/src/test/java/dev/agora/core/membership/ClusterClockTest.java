@@ -142,6 +142,17 @@ class ClusterClockTest {
         Awaitility.await().atMost(LIMIT).until(() -> clock.instant().isBefore(START.plus(HOUR)));
     }
 
+    @Test
+    void goesOnFromTheLogWhenAllClocksHaveLostTheirTime() {
+        Duration lost = Duration.between(START, Instant.EPOCH);
+        start(3, lost, lost, lost);
+        ClusterClock clock = nodes.getLast().clock;
+
+        Awaitility.await().atMost(LIMIT).until(() -> clock.confirmed().isPresent());
+
+        assertThat(clock.instant()).isBetween(START, now().plus(ClusterClock.TOLERANCE));
+    }
+
     /** The right time. */
     private Instant now() {
         return START.plusNanos(ticker.nanos() - startNanos);
