@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Watches for how long each voter has been away ({@code raft.dead-voter-timeout}). Confined to the raft lane; holds no clock. */
+/** Watches for how long the replica of each voter has not answered the leader ({@code raft.dead-voter-timeout}). Confined to the raft lane; holds no clock. */
 final class DeadVoters {
     private final long timeoutNanos;
     private final Map<Founder, Long> awaySince = new HashMap<>();
@@ -18,7 +18,7 @@ final class DeadVoters {
         this.timeoutNanos = timeout.toNanos();
     }
 
-    /** Notes who lives; returns the voters that have been away for longer than the timeout. */
+    /** Notes who is there; returns the voters that have been away for longer than the timeout. */
     List<Founder> overdue(List<Founder> voters, Set<NodeId> live, long nowNanos) {
         awaySince.keySet().removeIf(voter -> !voters.contains(voter) || live.contains(voter.node()));
         for (Founder voter : voters) {

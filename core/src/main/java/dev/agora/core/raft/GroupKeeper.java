@@ -16,6 +16,7 @@ import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.GroupPlan;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wireformat.raft.JoinAnswer;
@@ -105,9 +106,8 @@ final class GroupKeeper {
             return;
         }
         GroupPlan present = group.members(division);
-        Set<NodeId> live = live(present);
         List<NodeId> miscast = present.miscast(kinds());
-        Set<NodeId> notAway = new HashSet<>(live);
+        Set<NodeId> notAway = answering(division);
         notAway.addAll(miscast); // A voter that runs as a front end now may be needed for its files.
         List<Founder> overdue = dead.overdue(present.voters(), notAway, ticker.nanos());
         if (aim != null) {
@@ -121,14 +121,26 @@ final class GroupKeeper {
         if (overdue.isEmpty()) {
             return;
         }
-        present.withoutDead(overdue, live).ifPresent(plan -> {
-            log.warn(
-                    "voters {} were away for raft.dead-voter-timeout ({}) and are removed one by one, so that fewer are needed; they join again when they"
-                            + " come back",
-                    names(overdue),
-                    settings.deadVoterTimeout());
-            change(replica.get(), present, plan);
-        });
+        NodeId first = overdue.getFirst().node();
+        present.withoutDead(overdue, live(present))
+                .filter(plan ->
+                        delay(division, first, plan, runs(division, first)).isEmpty())
+                .ifPresent(plan -> {
+                    log.warn(
+                            "the replicas of voters {} have not answered for raft.dead-voter-timeout ({}) and are removed one by one, so that fewer are needed; they join"
+                                    + " again when they come back",
+                            names(overdue),
+                            settings.deadVoterTimeout());
+                    change(replica.get(), present, plan);
+                });
+    }
+
+    /** This node, and the voters whose replicas answer it. Gossip also calls a node alive whose replica is closed, and one dead whose UDP port is blocked. */
+    private Set<NodeId> answering(RaftServer.Division division) {
+        Set<NodeId> voters = new HashSet<>(Set.of(directory.identity().node()));
+        group.answeringVoters(division, settings.electionTimeout())
+                .forEach(peer -> PeerNames.node(peer).ifPresent(voters::add));
+        return voters;
     }
 
     /** Takes a node out of the group; a read-only replica then asks to come in without a vote. Returns false when the others cannot do without it yet. */
@@ -250,23 +262,34 @@ final class GroupKeeper {
                 >= ratis.status().appliedIndex();
         GroupPlan.Applicant applicant = new GroupPlan.Applicant(joiner, !request.getReadOnly(), caughtUp);
         Set<NodeId> live = live(present);
+        Set<NodeId> able = caughtUp(division);
         live.add(joiner.node());
+        live.addAll(able);
         present.next(applicant, live, settings.maxVoters())
-                .map(plan -> present.withSameMajority(plan, this::mayLoseSeat, live))
+                .map(plan -> present.withSameMajority(plan, node -> mayLoseSeat(division, present, node), live))
+                .filter(plan -> plan.voters().size() >= present.voters().size() || plan.canCommit(able))
                 .ifPresent(plan -> change(replica, present, plan));
         return present.contains(joiner)
                 ? reply(JoinAnswer.Kind.MEMBER, "")
                 : reply(JoinAnswer.Kind.WAIT, "node " + directory.identity().node() + " changes the group");
     }
 
-    /** A node that is only suspect, or runs with other settings, may still be needed for its files. */
-    private boolean mayLoseSeat(NodeId node) {
-        return settings.deadVoterTimeout().isPositive()
-                && membership
-                        .view()
-                        .member(node)
-                        .filter(member -> member.state().isLive())
-                        .isEmpty();
+    /** Whether a voter is down, or has been silent for seconds and has no file that the others need. One that is only suspect or starts keeps its seat. */
+    private boolean mayLoseSeat(RaftServer.Division division, GroupPlan present, NodeId node) {
+        if (!settings.deadVoterTimeout().isPositive() || answering(division).contains(node)) {
+            return false;
+        }
+        boolean isBehind = membership
+                .view()
+                .member(node)
+                .filter(member -> member.metadata().isBehind())
+                .isPresent();
+        return !runs(division, node)
+                || (isBehind
+                        && present.without(node, live(present))
+                                .filter(plan ->
+                                        delay(division, node, plan, true).isEmpty())
+                                .isPresent());
     }
 
     private JoinAnswer removeNow(NodeId node, NodeId caller) {
@@ -373,11 +396,10 @@ final class GroupKeeper {
         return needOfData.apply(node).map(need -> "node " + directory.identity().node() + " " + need);
     }
 
-    /** Gossip alone would take a node for dead whose UDP port is blocked. */
     private boolean runs(RaftServer.Division division, NodeId node) {
         return membership.view().livePeers().stream()
                         .anyMatch(member -> member.id().equals(node))
-                || caughtUp(division).contains(node);
+                || answering(division).contains(node);
     }
 
     /** Has the directories of a node noted as removed, also one that is not in the group yet; returns whether they are. */

@@ -168,10 +168,14 @@ final class TestCluster implements AutoCloseable {
     synchronized void stop(int id) throws IOException {
         NodeId node = new NodeId(id);
         Running one = Objects.requireNonNull(running.remove(node));
-        members.computeIfPresent(
-                node, (key, member) -> new Member(key, member.boot(), MemberState.STOPPED, member.metadata()));
+        gossip(node, MemberState.STOPPED);
         one.node().close();
         one.directory().close();
+    }
+
+    /** Has gossip say this of a node, whether it runs or not. */
+    void gossip(NodeId node, MemberState state) {
+        members.computeIfPresent(node, (key, member) -> new Member(key, member.boot(), state, member.metadata()));
     }
 
     /** Has a node close its connections to the others and open new ones. */

@@ -157,7 +157,7 @@ final class ClusterKeys {
                                 "raft.dead-voter-timeout",
                                 KeyType.DURATION,
                                 "1h",
-                                "Time after which a voter that is down loses its vote, if fewer votes are needed then; 0 = never.")
+                                "Time after which a voter whose replica does not answer loses its vote, if fewer votes are needed then; 0 = never.")
                         .between(0, 2_592_000_000L)
                         .effects("a reboot costs a voter its seat", "the next failure may cost the quorum"),
                 row(

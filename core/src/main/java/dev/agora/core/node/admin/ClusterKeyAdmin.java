@@ -168,13 +168,14 @@ record ClusterKeyAdmin(
     private Optional<String> minority(KeyFingerprint key) {
         List<NodeId> voters = group.get().voters();
         List<NodeId> having = membership.view().live().stream()
+                .filter(member -> !member.metadata().isBehind()) // Also one whose replica is closed.
                 .filter(member ->
                         voters.contains(member.id()) && keys(member).accepted().contains(key))
                 .map(Member::id)
                 .toList();
         return voters.isEmpty() || 2 * having.size() > voters.size()
                 ? Optional.empty()
-                : Optional.of("only " + having + " of the voters " + voters + " run with the key " + key
+                : Optional.of("only " + having + " of the voters " + voters + " keep up and run with the key " + key
                         + ", which is no majority and can take no mail");
     }
 

@@ -5,6 +5,7 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
@@ -91,9 +92,19 @@ public final class FormatKeeper implements AutoCloseable {
         reached = present;
         int next = plan(formats.highest(), present).reachable();
         if (next > present
+                && hearsMajority()
                 && writer.write(new Command.FormatVersion(next)) instanceof CommitOutcome.Committed<Applied>) {
             log.info("the log is switched from format {} to {}: all members apply it", present, next);
         }
+    }
+
+    /** A leader whose gossip is blocked still commits, and takes all front ends for away. */
+    private boolean hearsMajority() {
+        List<NodeId> voters = replicated.status().voters();
+        long heard = membership.view().members().stream()
+                .filter(member -> member.state() == MemberState.ALIVE && voters.contains(member.id()))
+                .count();
+        return 2 * heard > voters.size();
     }
 
     private FormatPlan plan(int wanted, int present) {
