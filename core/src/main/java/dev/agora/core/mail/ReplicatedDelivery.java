@@ -7,6 +7,7 @@ import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Reason;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Applied;
@@ -99,6 +100,7 @@ public final class ReplicatedDelivery implements DeliveryService {
 
     /** The mailbox of that name, else one whose name differs in case alone. */
     private Optional<MailboxId> mailbox(AccountId account, String name) {
+        Turns.next(); // A stranger can send a thousand addresses at once, and an account have 10,000 names.
         return store.read(reads -> reads.mailbox(account, MailboxName.canonical(name))
                 .map(StoredMailbox::id)
                 .or(() -> reads.mailboxIgnoringCase(account, name)));

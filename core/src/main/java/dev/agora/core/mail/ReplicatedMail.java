@@ -119,7 +119,8 @@ public final class ReplicatedMail implements MailService {
 
     @Override
     public List<String> subscriptions(AccountId account) {
-        return store.read(reads -> {
+        // One computation: else each session would hold the first list, uncounted, while it waits to read the second.
+        return store.read(reads -> Turns.whole(() -> {
             List<StoredMailbox> all = reads.mailboxes(account);
             MailboxTree tree = new MailboxTree(all);
             TreeSet<String> names = new TreeSet<>(reads.danglingSubscriptions(account));
@@ -127,7 +128,7 @@ public final class ReplicatedMail implements MailService {
             all.stream().map(tree::nameOf).forEach(names::remove);
             all.stream().filter(StoredMailbox::isSubscribed).map(tree::nameOf).forEach(names::add);
             return List.copyOf(names);
-        });
+        }));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.agora.core.mail.query;
 
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.model.ThreadId;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.Workspace;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,7 @@ final class ThreadFlags {
     }
 
     private void learn(EmailObject email) {
+        Turns.next();
         long thread = email.thread().value();
         boolean isFirst = !known.contains(thread);
         known.addLong(thread);

@@ -125,9 +125,11 @@ final class Arrivals {
                         && edit.hasFormat(LogFormats.FINAL_REMOVALS)
                         && Flags.areAllowed(Flags.without(Flags.of(flags), Flags.DELETED)));
         if (!areAllowed) {
+            String named =
+                    edit.hasFormat(LogFormats.BOUNDED_ROWS) ? "these " + flags.size() + " flags" : "flags " + flags;
             throw new Refusal(
                     Reason.INVALID,
-                    "flags " + flags + " are not allowed: at most " + Flags.MAX_FLAGS
+                    named + " are not allowed: at most " + Flags.MAX_FLAGS
                             + " system flags of RFC 9051 and keywords that are atoms");
         }
     }

@@ -37,6 +37,9 @@ final class Jobs {
 
     private static final int MOST_ORIGINALS = 100;
 
+    /** Each step rewrites the list. Beyond it, a session is told of its own changes as if others had made them. */
+    private static final int MOST_RANGES = 4096;
+
     private Jobs() {}
 
     /** Begins to change messages; the result when that is done, else {@link OperationResult.Running}. */
@@ -117,7 +120,9 @@ final class Jobs {
     private static OperationResult step(
             AccountEdit edit, Command.ChangeMessages command, OperationId id, JobProgress before) {
         JobProgress step = MessageChanges.step(edit, command, before);
-        MessagesChanged result = withRange(step.result(), edit.log().range());
+        boolean isFull = step.result().ranges().size() >= MOST_RANGES && edit.hasFormat(LogFormats.BOUNDED_ROWS);
+        MessagesChanged result =
+                isFull ? step.result() : withRange(step.result(), edit.log().range());
         if (command.uids().next(step.reached() + 1) == 0) {
             return result;
         }

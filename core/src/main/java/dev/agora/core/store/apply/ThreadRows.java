@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The threads that one operation touches: changed in memory, written by {@link #write}. Confined to the applying thread. */
 final class ThreadRows {
+    /** The row of a thread in about 250 mailboxes. Each message that joins a thread rewrites its row, and one mail can have 1,000 recipients. */
+    private static final int WIDE_OCTETS = 2048;
+
     private final WriteSet writes;
     private final AccountId account;
     private final MailboxRows mailboxes;
@@ -58,7 +61,7 @@ final class ThreadRows {
         this.load = load;
     }
 
-    /** The thread of a new message: that of the first key that is known, else one of its own. A thread never changes its id, so two are never joined. */
+    /** The thread of a new message: that of the first key that is known unless it is too wide, else one of its own. A thread never changes its id, so two are never joined. */
     ThreadId find(EmailId email, List<byte[]> keys) {
         ThreadId found = null;
         List<byte[]> unknown = new ArrayList<>();
@@ -70,12 +73,19 @@ final class ThreadRows {
                 found = new ThreadId(Keys.number(thread));
             }
         }
-        ThreadId thread = found == null ? new ThreadId(email.value()) : found;
+        ThreadId thread = found == null || isWide(found) ? new ThreadId(email.value()) : found;
         for (byte[] key : unknown) {
             writes.put(Table.THREAD_KEYS, Keys.threadKey(account, key), Keys.number(thread.value()));
             writes.put(Table.THREAD_PARTS, Keys.threadKeyPart(account, thread, key), new byte[0]);
         }
         return thread;
+    }
+
+    private boolean isWide(ThreadId thread) {
+        return writes.hasFormat(LogFormats.BOUNDED_ROWS)
+                && writes.find(Table.THREADS, Keys.thread(account, thread))
+                        .filter(row -> row.length > WIDE_OCTETS)
+                        .isPresent();
     }
 
     /** Counts a message anew, in its thread and in how many threads the mailboxes have that hold it or held it. */

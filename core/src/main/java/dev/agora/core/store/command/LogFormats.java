@@ -81,9 +81,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, an alias goes to another account in one operation. */
     public static final int MOVED_ALIASES = 21;
 
+    /** From this format on, a refusal lists no flags, a job notes the positions of its first steps only, and no message joins a thread that is in hundreds of mailboxes (ADR 144). */
+    public static final int BOUNDED_ROWS = 22;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            MOVED_ALIASES,
+            BOUNDED_ROWS,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

@@ -126,6 +126,34 @@ final class BoundedWorkTest {
     }
 
     @Test
+    void listsTheFlagsInARefusalOnlyInAnOlderLog() {
+        List<String> tooMany =
+                IntStream.range(0, 200).mapToObj(number -> "k" + number).toList();
+
+        var older = (OperationResult.Refused) append(List.of(INBOX), 1, tooMany);
+        apply(new Command.FormatVersion(LogFormats.BOUNDED_ROWS));
+        var newer = (OperationResult.Refused) append(List.of(INBOX), 1, tooMany);
+
+        assertThat(older.toString()).contains("flags [k0, k1, ", "] are not allowed");
+        assertThat(newer.toString()).contains("these 200 flags are not allowed");
+    }
+
+    @Test
+    void letsNoMessageJoinAThreadThatIsInHundredsOfMailboxes() {
+        var reply = new Command.Append.Arrival(
+                new NewMessage(body(0, 1), new byte[1], List.of(new byte[16])), List.of(), now);
+        List<MailboxId> many = mailboxes(400);
+        apply(new Command.Append(ANN, many, List.of(reply)));
+        apply(new Command.Append(ANN, List.of(INBOX), List.of(reply)));
+        apply(new Command.FormatVersion(LogFormats.BOUNDED_ROWS));
+
+        apply(new Command.Append(ANN, List.of(INBOX), List.of(reply)));
+
+        assertThat(email(2).thread()).as("in an older log").isEqualTo(email(1).thread());
+        assertThat(email(3).thread()).isNotEqualTo(email(1).thread());
+    }
+
+    @Test
     void refusesToAppendTooManyHeavyMessagesAtOnce() {
         bound();
 

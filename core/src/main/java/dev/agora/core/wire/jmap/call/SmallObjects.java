@@ -62,6 +62,12 @@ public final class SmallObjects {
 
     private static WriteResult<List<Outcome>> write(
             SetCall call, ObjectKind kind, ObjectChange change, Optional<Position> ifInState) {
+        if (change.value()
+                .filter(value -> value.length > ObjectChange.MOST_OCTETS)
+                .isPresent()) {
+            // The log would refuse it too, but only after it has carried it.
+            throw new MethodError("tooLarge", "an object has at most " + ObjectChange.MOST_OCTETS + " octets");
+        }
         return call.context().mail().setObjects(call.account(), kind, List.of(change), ifInState);
     }
 
