@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocket;
 import okhttp3.HttpUrl;
 import org.junit.jupiter.api.Test;
@@ -65,6 +67,44 @@ class JmapClientIT {
                 }
             }
             answersMailOfAColleagueWhileAway(cluster, node);
+            getsAndDestroysMoreMailThanACallMayName(node, session);
+        }
+    }
+
+    private static void getsAndDestroysMoreMailThanACallMayName(NodeProcess node, HttpUrl session) throws Exception {
+        Cache cache = new Cache();
+        try (Jmap jmap = new Jmap(node);
+                Mua program = Mua.builder()
+                        .username(ProcessCluster.ADDRESS)
+                        .password(ProcessCluster.PASSWORD)
+                        .sessionResource(session)
+                        .accountId(jmap.account())
+                        .queryPageSize(20L)
+                        .cache(cache)
+                        .build()) {
+            EmailQuery all = EmailQuery.unfiltered(true);
+            end(program.query(all));
+            int before = cache.emails().size();
+            String mailbox = jmap.call("Mailbox/query", "\"filter\":{\"role\":\"trash\"}")
+                    .at("/ids/0")
+                    .asText();
+            String creations = IntStream.range(0, 350)
+                    .mapToObj(number -> "\"e%d\":{\"mailboxIds\":{\"%s\":true}}".formatted(number, mailbox))
+                    .collect(Collectors.joining(",", "\"create\":{", "}"));
+            for (int call = 0; call < 3; call++) {
+                jmap.call("Email/set", creations);
+            }
+
+            // New mail comes in pages: 1,050 take three with this heap.
+            for (int page = 0; page < 3; page++) {
+                end(program.refresh());
+            }
+            end(program.query(all));
+            assertThat(cache.emails()).hasSize(before + 1050);
+
+            assertThat(end(program.emptyTrash())).isTrue();
+            end(program.refresh());
+            assertThat(cache.emails()).hasSize(before);
         }
     }
 

@@ -269,6 +269,11 @@ public final class AccountView {
      * @param most number of objects
      */
     public ObjectChanges changes(ChangeType type, Position origin, Position since, int most) {
+        return changes(type, origin, since, most, most);
+    }
+
+    /** The same, where the page also ends behind {@code mostCreated} new objects. */
+    public ObjectChanges changes(ChangeType type, Position origin, Position since, int most, int mostCreated) {
         List<Long> created = new ArrayList<>();
         List<Long> updated = new ArrayList<>();
         List<Long> destroyed = new ArrayList<>();
@@ -278,7 +283,7 @@ public final class AccountView {
         do {
             portion = reads.changes(account.id(), type, reached, PORTION);
             for (StoredChange change : portion) {
-                if (created.size() + updated.size() + destroyed.size() == most) {
+                if (created.size() + updated.size() + destroyed.size() == most || created.size() == mostCreated) {
                     return new ObjectChanges(reached, true, created, updated, destroyed, returned);
                 }
                 boolean mayBeKnown = !change.first().isAfter(since);

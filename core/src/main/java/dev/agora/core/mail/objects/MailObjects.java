@@ -43,7 +43,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The mail of all accounts as objects with ids. Reads are answered by this node's replica as it is, so a caller that must not read old mail asks
@@ -183,22 +182,32 @@ public final class MailObjects {
         }
     }
 
-    /** Changes messages, each for itself; at most {@link Command.ChangeEmails#MOST_CHANGES}. */
+    /** Changes messages, each for itself, in as many operations as that takes. {@code ifInState} holds for the first of them. */
     public WriteResult<List<Outcome>> changeEmails(
             AccountId account, List<EmailChange> changes, Optional<Position> ifInState) {
-        Command all = conditional(account, ChangeType.EMAIL, ifInState, new Command.ChangeEmails(account, changes));
-        WriteResult<List<Outcome>> result = outcomes(appliedHere(writer.write(all)));
-        while (result instanceof WriteResult.Done<List<Outcome>>(List<Outcome> done, var _)
-                && done.size() < changes.size()) {
-            Command rest = new Command.ChangeEmails(account, changes.subList(done.size(), changes.size()));
-            result = outcomes(appliedHere(writer.write(rest)))
-                            instanceof WriteResult.Done<List<Outcome>>(List<Outcome> more, Position position)
-                    ? new WriteResult.Done<>(
-                            Stream.concat(done.stream(), more.stream()).toList(), position)
-                    : new WriteResult.Unknown<>("the first " + done.size()
-                            + " messages were changed, and the others may not be: fetch the changes");
+        List<Outcome> all = new ArrayList<>();
+        int count = Command.ChangeEmails.MOST_CHANGES;
+        while (true) {
+            List<EmailChange> some = changes.subList(all.size(), Math.min(changes.size(), all.size() + count));
+            Command next = conditional(
+                    account,
+                    ChangeType.EMAIL,
+                    ifInState.filter(_ -> all.isEmpty()),
+                    new Command.ChangeEmails(account, some));
+            WriteResult<List<Outcome>> result = outcomes(appliedHere(writer.write(next)));
+            if (!(result instanceof WriteResult.Done<List<Outcome>>(List<Outcome> more, Position position))) {
+                return all.isEmpty()
+                        ? result
+                        : new WriteResult.Unknown<>("the first " + all.size()
+                                + " messages were changed, and the others may not be: fetch the changes");
+            }
+            all.addAll(more);
+            if (all.size() == changes.size()) {
+                return new WriteResult.Done<>(all, position);
+            }
+            // Twice what this operation managed. The whole rest would go into the log again for each heavy message.
+            count = Math.min(2 * more.size(), Command.ChangeEmails.MOST_CHANGES);
         }
-        return result;
     }
 
     /** Creates a mailbox, or changes one. */

@@ -91,6 +91,32 @@ final class AnswerRoomTest {
     }
 
     @Test
+    void boundsIdsFromAnEarlierCallByTheRoomAndNamedOnesByTheirNumber() throws Exception {
+        String destroy = "['Core/echo', {'ids': [IDS]}, '0'], ['Email/set', {'accountId': 'a1',"
+                + " '#destroy': {'resultOf': '0', 'name': 'Core/echo', 'path': '/ids'}}, '1']";
+        String some = many(501, number -> "'e" + (number + 1) + "'");
+
+        JsonNode referenced = call(destroy.replace("IDS", some));
+        JsonNode tooMany = call(destroy.replace("IDS", many(2_500, number -> "'e" + (number + 1) + "'")));
+        JsonNode named = call("['Email/set', {'accountId': 'a1', 'destroy': [" + some + "]}, '0']");
+
+        assertThat(referenced.at("/1/1/notDestroyed")).hasSize(501);
+        assertThat(tooMany.at("/1/1/type").asText()).isEqualTo(TOO_LARGE);
+        assertThat(named.at("/0/1/type").asText()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void refusesTwoPatchesOfOneObject() throws Exception {
+        JsonNode answers = call("['Mailbox/set', {'accountId': 'a1', 'create': {'k': {'name': 'new'}}}, '0'],"
+                + "['Mailbox/set', {'accountId': 'a1', 'update': {'#k': {}, 'NEW': {}}}, '1']"
+                        .replace(
+                                "NEW",
+                                "m" + (node.mail.overview(ANNA).mailboxes().size() + 1)));
+
+        assertThat(answers.at("/1/1/description").asText()).contains("twice");
+    }
+
+    @Test
     void countsALongNumberByItsDigits() throws Exception {
         String references = many(500, each -> "'#r" + each + "': {'resultOf': '0', 'name': 'Core/echo', 'path': '/n'}");
 

@@ -13,11 +13,34 @@ import java.util.Optional;
 public final class Arguments {
     private static final long MOST = (1L << 53) - 1;
 
-    private final ObjectNode json;
+    /** What a call keeps for each id until it has answered. */
+    private static final long ID_OCTETS = 512;
 
-    /** Arguments of a call, references resolved. */
+    private final ObjectNode json;
+    private final ObjectNode sent;
+
+    /** Arguments that had no references. */
     public Arguments(ObjectNode json) {
+        this(json, json);
+    }
+
+    /** Arguments with their references resolved, and as the client {@code sent} them. */
+    Arguments(ObjectNode json, ObjectNode sent) {
         this.json = json;
+        this.sent = sent;
+    }
+
+    /**
+     * Whether a list of ids is the result of an earlier call. The client cannot split such a list, so only memory bounds it, which is counted here (ADR 145).
+     *
+     * @throws MethodError when there is no room for it
+     */
+    boolean admitsReferenced(String name, CallContext context) {
+        boolean isReferenced = sent.has("#" + name);
+        if (isReferenced) {
+            context.hold(ID_OCTETS * get(name).size());
+        }
+        return isReferenced;
     }
 
     /** The account that the call is about. @throws MethodError when none is named, or the user may not use it so */

@@ -9,11 +9,16 @@ import dev.agora.core.model.Ids;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import java.util.List;
+import java.util.Optional;
 
 /** A {@code /changes} method (RFC 8620 §5.2). */
 public record ChangesMethod(ChangeType type, Ids ids) implements JmapMethod.Answer {
     /** Of one page, which is counted only when it is whole. */
     private static final long MOST = 10_000;
+
+    /** New messages on a page whose size the client leaves open: one for each MB of heap. Ltt.rs gets their texts in one call, and after a refusal never goes on. */
+    private static final int MOST_NEW_EMAILS =
+            Math.clamp(Runtime.getRuntime().maxMemory() >> 20, 1, GetMethod.MOST_OBJECTS);
 
     /** The state between two pages names, behind this, the state from which the first page began. */
     private static final String ORIGIN_MARK = "-";
@@ -29,12 +34,14 @@ public record ChangesMethod(ChangeType type, Ids ids) implements JmapMethod.Answ
     public ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
         String since = arguments.requiredText("sinceState");
-        int most = (int) Math.min(MOST, arguments.number("maxChanges", 1).orElse(MOST));
+        Optional<Long> wanted = arguments.number("maxChanges", 1);
+        int most = (int) Math.min(MOST, wanted.orElse(MOST));
+        int mostCreated = type == ChangeType.EMAIL && wanted.isEmpty() ? MOST_NEW_EMAILS : most;
         return context.read(account, view -> {
             String[] states = since.split(ORIGIN_MARK, 2);
             Position reached = State.since(states[0], view, type, context);
             Position origin = states.length == 1 ? reached : State.since(states[1], view, type, context);
-            ObjectChanges changes = view.changes(type, origin, reached, most);
+            ObjectChanges changes = view.changes(type, origin, reached, most, mostCreated);
             ObjectNode response = Json.object()
                     .put("accountId", Ids.of(account))
                     .put("oldState", since)

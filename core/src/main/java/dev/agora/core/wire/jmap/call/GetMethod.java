@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /** A {@code /get} method (RFC 8620 §5.1) over objects that a {@link Reader} gives. */
 public record GetMethod(Set<String> properties, Reader reader) implements JmapMethod.Answer {
-    /** Objects that one call may get. */
+    /** Objects that a client may name in one call. */
     public static final int MOST_OBJECTS = 1000;
 
     /** Reads objects of one type. */
@@ -52,13 +52,14 @@ public record GetMethod(Set<String> properties, Reader reader) implements JmapMe
 
     /** The ids that a call names, each once. @throws MethodError when they are too many */
     public static Optional<Set<String>> ids(Arguments arguments, String name, CallContext context) {
+        boolean isAdmitted = arguments.admitsReferenced(name, context);
         Optional<List<String>> given = arguments.texts(name);
         if (given.isEmpty()) {
             return Optional.empty();
         }
         Set<String> ids = new LinkedHashSet<>();
         given.get().forEach(id -> ids.add(context.id(id)));
-        if (ids.size() > MOST_OBJECTS) {
+        if (ids.size() > MOST_OBJECTS && !isAdmitted) {
             throw new MethodError("requestTooLarge", "at most " + MOST_OBJECTS + " objects are given at once");
         }
         return Optional.of(ids);

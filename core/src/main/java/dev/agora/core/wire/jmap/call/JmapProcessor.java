@@ -134,6 +134,6 @@ public final class JmapProcessor {
         if (Json.weight(arguments.path("filter")) > LARGEST_FILTER) {
             throw new MethodError("unsupportedFilter", "the filter has too many conditions");
         }
-        context.answer(method, method.answer().call(new Arguments(arguments), context));
+        context.answer(method, method.answer().call(new Arguments(arguments, call.arguments()), context));
     }
 }

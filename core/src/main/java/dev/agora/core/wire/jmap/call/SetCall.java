@@ -54,7 +54,9 @@ public final class SetCall {
         this.creates = objects(creations);
         this.updates = objects("update");
         this.destroys = new LinkedHashSet<>(arguments.texts("destroy").orElse(List.of()));
-        SetMethod.requireFew(left());
+        if (updates.keySet().stream().map(context::id).distinct().count() < updates.size()) {
+            throw MethodError.invalid("update names an object twice, by way of a creation id: give it one patch");
+        }
     }
 
     private Map<String, ObjectNode> objects(String name) {
@@ -106,7 +108,8 @@ public final class SetCall {
         }
     }
 
-    private int left() {
+    /** Objects that are still to be created, changed or destroyed. */
+    int left() {
         return creates.size() + updates.size() + destroys.size();
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
+import java.util.List;
 import java.util.Optional;
 
 /** A {@code /set} method (RFC 8620 §5.3): creates, then updates, then destroys, each object for itself. */
@@ -51,7 +52,10 @@ public record SetMethod(ChangeType type, Changes changes) implements JmapMethod.
                 .isPresent()) {
             throw new MethodError("stateMismatch", "the state is " + before + " now: fetch the changes first");
         }
+        boolean isAdmitted = type == ChangeType.EMAIL && arguments.admitsReferenced("destroy", context);
         SetCall call = new SetCall(account, arguments, context, creations, ifInState.map(_ -> before));
+        requireFew(call.left()
+                - (isAdmitted ? arguments.texts("destroy").map(List::size).orElse(0) : 0));
         try {
             changes.run(call);
         } catch (MethodError error) {
