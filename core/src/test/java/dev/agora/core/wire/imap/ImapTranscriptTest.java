@@ -52,6 +52,19 @@ final class ImapTranscriptTest extends OneImapNode {
                 .contains("* STATUS \"INBOX\" (MESSAGES 0)", "l OK", "n OK");
     }
 
+    @Test
+    void takesALongLineOnlyForItsSequenceSet() throws IOException {
+        String scattered = IntStream.range(0, 50_000)
+                .mapToObj(number -> Integer.toString(2 * number + 1))
+                .collect(Collectors.joining(","));
+
+        String transcript = talk("a LOGIN anna secret\r\n" + "b APPEND INBOX {1+}\r\nx\r\n".repeat(3)
+                + "c SELECT INBOX\r\nd UID STORE " + scattered + " +FLAGS.SILENT (\\Seen)\r\ne SEARCH SEEN\r\nf SEARCH "
+                + "ALL ".repeat(20_000) + "ALL\r\ng LOGOUT\r\n");
+
+        assertThat(transcript).containsSubsequence("d OK", "* SEARCH 1 3\r\n", "f BAD Line too long");
+    }
+
     /** A suite that tries the grammar sends many mistakes, and good commands between them. */
     @Test
     void forgivesMistakesBeforeAGoodCommand() throws IOException {

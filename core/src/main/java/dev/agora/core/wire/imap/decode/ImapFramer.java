@@ -27,6 +27,11 @@ public final class ImapFramer {
     /** Octets of a command's messages that are held in memory, before further ones go to files whatever their size. */
     private static final long MOST_HELD_MESSAGES = 1L << 20;
 
+    /** The memory for one range of a sequence set: parsed, sorted and merged. */
+    private static final int RANGE_OCTETS = 96;
+
+    private static final int FREE_RANGES = 1024;
+
     private static final Pattern UPLOAD =
             Pattern.compile("\\S+ (?:APPEND|(?:UID )?REPLACE \\S+) (.*)", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final long MOST_SKIPPED = 1L << 20;
@@ -43,6 +48,8 @@ public final class ImapFramer {
     private @Nullable Supplier<Spool> spools;
     private @Nullable Spool spool;
     private long lineTotal;
+    private long setTotal;
+    private long commas;
     private long literalTotal;
     private long messageTotal;
     private long skipped;
@@ -88,6 +95,8 @@ public final class ImapFramer {
         release();
         literalOctets = -1;
         lineTotal = 0;
+        setTotal = 0;
+        commas = 0;
         literalTotal = 0;
         messageTotal = 0;
         skipped = 0;
@@ -168,16 +177,20 @@ public final class ImapFramer {
     private boolean takeLine(ByteBuffer input) {
         int start = input.position();
         int end = start;
+        long commasBefore = commas;
         while (end < input.limit() && input.get(end) != '\n') {
-            end++;
+            byte octet = input.get(end++);
+            commas += octet == ',' ? 1 : 0;
+            setTotal += octet == ',' || (octet >= '0' && octet <= ':') ? 1 : 0;
         }
         boolean complete = end < input.limit();
         int count = end - start;
-        long most = limits.lineBytes() - lineTotal;
+        long most = limits.lineBytes() + Math.min(setTotal, limits.setBytes()) - lineTotal;
         if (skipped > 0 || used + (long) count > most) {
             skip(input, count);
         } else {
-            ensureRoom(count, Math.max(used + count, (int) most));
+            count(commas > FREE_RANGES ? RANGE_OCTETS * (int) (commas - commasBefore) : 0);
+            ensureRoom(count, limits.lineBytes() + limits.setBytes());
             input.get(room, used, count);
             used += count;
         }
@@ -218,7 +231,8 @@ public final class ImapFramer {
         Announcement announced = Announcement.atEndOf(line);
         release();
         if (wasSkipped) {
-            String text = "Line too long, at most " + limits.lineBytes() + " octets";
+            String text = "Line too long, at most " + limits.lineBytes() + " octets"
+                    + (limits.setBytes() == 0 ? "" : " and " + limits.setBytes() + " of sequence sets");
             return refuse(announced, new Frame.LineTooLong(tag, text), text);
         }
         lineTotal += line.length;

@@ -9,8 +9,6 @@ final class SequenceRead {
     /** Largest message number, UID and 32-bit number. */
     static final long MAX = 0xFFFF_FFFFL;
 
-    private static final int MOST_RANGES = 16_384;
-
     private SequenceRead() {}
 
     static SequenceSet from(Tokens tokens) throws BadSyntax {
@@ -19,9 +17,6 @@ final class SequenceRead {
             long first = end(tokens);
             long last = tokens.skip(':') ? end(tokens) : first;
             ranges.add(new SequenceSet.Range(first, last));
-            if (ranges.size() > MOST_RANGES) {
-                throw new BadSyntax("More than " + MOST_RANGES + " ranges in a set");
-            }
         } while (tokens.skip(','));
         return new SequenceSet(ranges);
     }

@@ -2,7 +2,9 @@ package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.Spool;
 import dev.agora.core.wire.imap.command.ImapCommand;
+import dev.agora.core.wire.imap.command.MessageSet;
 import dev.agora.core.wire.imap.command.NewMessage;
+import dev.agora.core.wire.imap.command.SequenceSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,6 +19,9 @@ final class Pipeline {
 
     /** Of all that are held together, as the client sent them. */
     private static final int MOST_OCTETS = 256 * 1024;
+
+    /** Of one command. Nothing counts the memory of one that is held. */
+    private static final int MOST_RANGES = 1024;
 
     private List<ImapCommand> held = List.of();
     private long heldOctets;
@@ -33,6 +38,8 @@ final class Pipeline {
         return command instanceof ImapCommand.Store store
                 && store.uid()
                 && store.silent()
+                && !(store.set() instanceof MessageSet.Named(SequenceSet named)
+                        && named.ranges().size() > MOST_RANGES)
                 && store.unchangedSince().isEmpty();
     }
 

@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.decode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Room;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Cutting the stream into commands. */
 class ImapFramerTest {
-    private final ImapFramer framer = new ImapFramer(new FrameLimits(100, 50, 1000, 3), Allowance.UNBOUNDED);
+    private final ImapFramer framer = new ImapFramer(new FrameLimits(100, 0, 50, 1000, 3), Allowance.UNBOUNDED);
 
     private List<Frame> feed(String text) {
         return feed(text.getBytes(StandardCharsets.ISO_8859_1));
@@ -147,7 +148,7 @@ class ImapFramerTest {
                 bytes[at] =
                         random.nextInt(8) == 0 ? (byte) random.nextInt() : alphabet[random.nextInt(alphabet.length)];
             }
-            ImapFramer fresh = new ImapFramer(new FrameLimits(20, 10, 10, 2), Allowance.UNBOUNDED);
+            ImapFramer fresh = new ImapFramer(new FrameLimits(20, 0, 10, 10, 2), Allowance.UNBOUNDED);
             ByteBuffer input = ByteBuffer.wrap(bytes);
             Optional<Frame> frame = fresh.next(input);
             for (int frames = 0; frame.isPresent() && !(frame.get() instanceof Frame.Fatal); frames++) {
@@ -155,5 +156,15 @@ class ImapFramerTest {
                 frame = fresh.next(input);
             }
         }
+    }
+
+    @Test
+    void takesRoomForTheRangesOfALongSet() {
+        Room room = Room.ofUsers(1 << 20);
+        ImapFramer counting = new ImapFramer(FrameLimits.afterLogin(1), room.of("anna"));
+        byte[] line = ("a FETCH " + "1,".repeat(10_000) + "1 UID\r\n").getBytes(StandardCharsets.US_ASCII);
+
+        assertThat(counting.next(ByteBuffer.wrap(line))).containsInstanceOf(Frame.Fatal.class);
+        assertThat(room.taken()).isZero();
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Commands and literals of IMAP from any bytes: each is read or refused, and however they come in pieces, the same ones are found. */
 public final class ImapFuzz {
     /** Small enough that the bytes of a run reach all of them. */
-    private static final FrameLimits LIMITS = new FrameLimits(300, 60, 200, 4);
+    private static final FrameLimits LIMITS = new FrameLimits(300, 100, 60, 200, 4);
 
     private ImapFuzz() {}
 
