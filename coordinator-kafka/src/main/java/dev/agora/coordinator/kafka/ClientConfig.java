@@ -10,8 +10,7 @@ import java.util.Map;
 /** Builds the configuration of Kafka's admin client, consumer and producer, which ask the {@code first} brokers for the others. Pure. */
 record ClientConfig(KafkaSettings settings, int nodeId, List<ServerAddress> first) {
     private static final int MAX_REQUEST_BYTES = 4 * Payload.MAX_BYTES;
-    private static final long NEVER_MILLIS =
-            Duration.ofDays(36_500).toMillis(); // the client adds it to the time of day
+    private static final long NEVER_MILLIS = Duration.ofDays(36_500).toMillis(); // it is added to the time of day
     private static final long BUFFER_BYTES = 64L * 1024 * 1024;
 
     Map<String, Object> admin() {

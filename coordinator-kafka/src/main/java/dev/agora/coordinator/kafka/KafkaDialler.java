@@ -3,7 +3,6 @@ package dev.agora.coordinator.kafka;
 import dev.agora.spi.CoordinatorContext;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorException.Kind;
-import dev.agora.spi.EventReporter;
 import dev.agora.spi.support.Dialler;
 import dev.agora.spi.support.Inboxes;
 import dev.agora.spi.support.Link;
@@ -23,27 +22,25 @@ final class KafkaDialler implements Dialler {
     private static final long METADATA_PAUSE_MILLIS = 10;
 
     private final KafkaSettings settings;
-    private final int nodeId;
+    private final CoordinatorContext context;
     private final KafkaErrors errors;
     private final BrokerProbe probe;
     private final TopicSetup setup;
     private final Bookmark bookmark = new Bookmark();
     private final Envelope envelope;
-    private final EventReporter reporter;
 
     KafkaDialler(CoordinatorContext context, KafkaSettings settings) {
         this.settings = settings;
-        this.nodeId = context.nodeId();
+        this.context = context;
         this.errors = new KafkaErrors(settings);
         this.probe = new BrokerProbe(settings);
         this.setup = new TopicSetup(settings, context);
         this.envelope = new Envelope(context.nodeId());
-        this.reporter = context.reporter();
     }
 
     @Override
     public Link dial(Inboxes arriving, Window underWay) throws InterruptedException {
-        ClientConfig config = new ClientConfig(settings, nodeId, probe.requireOne());
+        ClientConfig config = new ClientConfig(settings, context.nodeId(), probe.requireOne());
         try {
             return open(config, arriving);
         } catch (InterruptException e) {
@@ -70,18 +67,12 @@ final class KafkaDialler implements Dialler {
             producer = new KafkaProducer<>(config.producer(), new ByteArraySerializer(), new ByteArraySerializer());
             if (bookmark.isOfOtherTopic(topic)) {
                 // The last link may have ended with another sign, such as an offset that is gone.
-                reporter.possibleGap("the topic was deleted and created again: what was not read before is lost");
+                context.reporter().possibleGap("the topic was deleted and created again: what was unread is lost");
             }
             bookmark.place(consumer, topic);
             awaitTopic(producer, topic);
-            return new KafkaLink(
-                    new KafkaLink.Clients(admin, consumer, producer),
-                    setup,
-                    topic,
-                    bookmark,
-                    envelope,
-                    arriving,
-                    errors);
+            var clients = new KafkaLink.Clients(admin, consumer, producer);
+            return new KafkaLink(clients, setup, topic, bookmark, envelope, arriving, errors);
         } catch (Throwable failure) {
             KafkaLink.close(admin, consumer, producer);
             throw failure;

@@ -74,6 +74,8 @@ record KafkaErrors(KafkaSettings settings) {
                         "BROKER_UNAVAILABLE",
                         head + "no answer in time; it is tried again. If the brokers run, check that this node reaches"
                                 + " the addresses in their advertised.listeners, and that each partition has a leader");
+            case LinkageError _ ->
+                config("NO_CODEC", head + said + "; set the topic's compression.type to uncompressed");
             case ConfigException _ -> config("CLIENT_CONFIG", head + said);
             case InvalidConfigurationException _
             when cause.getClass() == InvalidConfigurationException.class ->

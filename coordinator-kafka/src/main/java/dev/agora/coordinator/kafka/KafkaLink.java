@@ -130,7 +130,8 @@ final class KafkaLink implements Link {
             throw CoordinatorException.passing(
                     "OFFSET_GONE", "what came next on " + e.partitions() + " is not kept any more: reading the newest");
         } catch (KafkaException | CompletionException e) {
-            if (e.getClass() == KafkaException.class) { // A damaged batch, at which each new link would fail again.
+            // A damaged batch, at which each new link would fail again. Skipping would only hide a missing codec.
+            if (e.getClass() == KafkaException.class && !(KafkaErrors.unwrapped(e) instanceof LinkageError)) {
                 bookmark.forget(topic.partitions());
             }
             throw errors.of("to read", e);

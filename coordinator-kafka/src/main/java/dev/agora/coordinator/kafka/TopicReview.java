@@ -25,10 +25,10 @@ record TopicReview(KafkaSettings settings) {
     static final int NEEDED_BYTES = Payload.MAX_BYTES + 16 * 1024;
 
     private static final Set<AclOperation> NEEDED_RIGHTS = EnumSet.of(AclOperation.READ, AclOperation.WRITE);
-    private static final String FOR_EVER = "-1";
+    private static final long FOR_EVER = -1;
 
-    /** Reviews a description and, where this node may read it, the configuration. */
-    TopicState of(TopicDescription found, Optional<Config> config) {
+    /** Reviews a description and the configuration, which is empty where this node may not read it. */
+    TopicState of(TopicDescription found, Config config) {
         List<TopicPartition> partitions = found.partitions().stream()
                 .map(partition -> new TopicPartition(found.name(), partition.partition()))
                 .toList();
@@ -42,7 +42,7 @@ record TopicReview(KafkaSettings settings) {
                 difference(found, config));
     }
 
-    private Optional<CoordinatorException> unfit(TopicDescription found, Optional<Config> config) {
+    private Optional<CoordinatorException> unfit(TopicDescription found, Config config) {
         Set<AclOperation> given = found.authorizedOperations();
         if (given != null && !given.containsAll(NEEDED_RIGHTS)) {
             Set<AclOperation> missing = EnumSet.copyOf(NEEDED_RIGHTS);
@@ -52,7 +52,7 @@ record TopicReview(KafkaSettings settings) {
                     "tried to use " + named(found) + ": " + settings.security().who() + " lacks the rights " + missing
                             + "; allow it to describe, create, read and write the topic"));
         }
-        return config.flatMap(known -> value(known, "max.message.bytes"))
+        return value(config, "max.message.bytes")
                 .map(Long::parseLong)
                 .filter(limit -> limit < NEEDED_BYTES)
                 .map(limit -> CoordinatorException.config(
@@ -62,16 +62,16 @@ record TopicReview(KafkaSettings settings) {
                                 + " to at least " + NEEDED_BYTES));
     }
 
-    private Optional<String> limit(TopicDescription found, Optional<Config> config, boolean led) {
+    private Optional<String> limit(TopicDescription found, Config config, boolean led) {
         List<String> limits = new ArrayList<>();
         if (!led) {
             limits.add("has a partition without a leader: start the brokers that hold it");
         }
-        config.flatMap(known -> value(known, "cleanup.policy"))
+        value(config, "cleanup.policy")
                 .filter(policy -> policy.contains("compact"))
                 .ifPresent(policy -> limits.add("has cleanup.policy " + policy
                         + ", which drops payloads that nodes have not read yet: set it to delete"));
-        config.flatMap(known -> value(known, "min.insync.replicas"))
+        value(config, "min.insync.replicas")
                 .map(Integer::parseInt)
                 .ifPresent(needed -> lacking(found, needed).ifPresent(limits::add));
         return limits.isEmpty() ? Optional.empty() : Optional.of(named(found) + " " + String.join("; and it ", limits));
@@ -91,7 +91,7 @@ record TopicReview(KafkaSettings settings) {
                         + needed + " that min.insync.replicas asks for: start the brokers that are missing");
     }
 
-    private Optional<String> difference(TopicDescription found, Optional<Config> config) {
+    private Optional<String> difference(TopicDescription found, Config config) {
         KafkaSettings.NewTopicSettings asked = settings.topic();
         List<String> has = new ArrayList<>();
         int partitions = found.partitions().size();
@@ -105,16 +105,16 @@ record TopicReview(KafkaSettings settings) {
         if (asked.replicationFactor() != 0 && copies != asked.replicationFactor()) {
             has.add("replicationFactor " + copies + " instead of " + asked.replicationFactor());
         }
-        config.flatMap(known -> value(known, "retention.ms"))
-                .filter(kept -> !kept.equals(Long.toString(asked.retention().toMillis())))
-                .ifPresent(kept -> has.add("retention " + shown(kept) + " instead of "
-                        + shown(Long.toString(asked.retention().toMillis()))));
+        long wanted = asked.retention().toMillis();
+        value(config, "retention.ms")
+                .map(Long::parseLong)
+                .filter(kept -> kept != wanted)
+                .ifPresent(kept -> has.add("retention " + shown(kept) + " instead of " + shown(wanted)));
         return has.isEmpty()
                 ? Optional.empty()
-                : Optional.of(named(found) + " has "
-                        + String.join(" and ", has)
-                        + "; it is used as it is, and nothing is lost by it: set the properties to what it has, or alter"
-                        + " the topic");
+                : Optional.of(
+                        named(found) + " has " + String.join(" and ", has)
+                                + "; it is used as it is, and nothing is lost by it: set the properties to what it has, or alter the topic");
     }
 
     private String named(TopicDescription found) {
@@ -125,9 +125,7 @@ record TopicReview(KafkaSettings settings) {
         return Optional.ofNullable(config.get(key)).map(ConfigEntry::value);
     }
 
-    private static String shown(String millis) {
-        return millis.equals(FOR_EVER)
-                ? "for ever"
-                : Duration.ofMillis(Long.parseLong(millis)).toSeconds() + " s";
+    private static String shown(long millis) {
+        return millis == FOR_EVER ? "for ever" : Duration.ofMillis(millis).toSeconds() + " s";
     }
 }

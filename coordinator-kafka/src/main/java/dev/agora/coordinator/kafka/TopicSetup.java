@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 final class TopicSetup {
     private static final Logger LOG = LoggerFactory.getLogger(TopicSetup.class);
     private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Config UNKNOWN = new Config(List.of());
 
     private final KafkaSettings settings;
     private final String topic;
@@ -89,28 +90,23 @@ final class TopicSetup {
     }
 
     /** The topic's configuration; empty, and said once in the log, when this node may not read it. */
-    private CompletionStage<Optional<Config>> config(Admin admin) {
+    private CompletionStage<Config> config(Admin admin) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return admin.describeConfigs(List.of(resource))
-                .all()
-                .toCompletionStage()
-                .handle((found, failure) -> {
-                    if (failure == null) {
-                        return Optional.ofNullable(found.get(resource));
-                    }
-                    Throwable cause = KafkaErrors.unwrapped(failure);
-                    if (!(cause instanceof AuthorizationException || cause instanceof UnsupportedVersionException)) {
-                        throw new CompletionException(failure);
-                    }
-                    if (told.compareAndSet(false, true)) {
-                        LOG.warn(
-                                "{} lacks the right DESCRIBE_CONFIGS on topic {}, or the brokers lack that request: its retention,"
-                                        + " cleanup.policy, min.insync.replicas and max.message.bytes are not checked",
-                                settings.security().who(),
-                                topic);
-                    }
-                    return Optional.empty();
-                });
+        var asked = admin.describeConfigs(List.of(resource)).all().toCompletionStage();
+        return asked.thenApply(found -> found.getOrDefault(resource, UNKNOWN)).exceptionally(failure -> {
+            Throwable cause = KafkaErrors.unwrapped(failure);
+            if (!(cause instanceof AuthorizationException || cause instanceof UnsupportedVersionException)) {
+                throw new CompletionException(cause);
+            }
+            if (told.compareAndSet(false, true)) {
+                LOG.warn(
+                        "{} lacks the right DESCRIBE_CONFIGS on topic {}, or the brokers lack that request: its retention,"
+                                + " cleanup.policy, min.insync.replicas and max.message.bytes are not checked",
+                        settings.security().who(),
+                        topic);
+            }
+            return UNKNOWN;
+        });
     }
 
     private void create(Admin admin) throws InterruptedException, ExecutionException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.spi.CoordinatorSettings;
 import java.util.Map;
 import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -25,6 +26,12 @@ class KafkaErrorsTest {
     void saysThatAnUnknownTopicWasDeleted() {
         assertThat(errors.of("to read", new UnknownTopicOrPartitionException()))
                 .hasMessageContaining("the topic was deleted");
+    }
+
+    @Test
+    void namesTheCompressionWhoseLibraryDoesNotLoad() {
+        assertThat(errors.of("to read", new KafkaException(new NoClassDefFoundError("zstd"))))
+                .hasMessageContainingAll("zstd", "compression.type");
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.agora.spi.CoordinatorSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Config;
@@ -101,7 +100,7 @@ class TopicReviewTest {
 
     @Test
     void withoutTheRightToReadItsConfigurationOnlyWhatIsDescribedIsSaid() {
-        TopicState state = review.of(topic(4, 3, 1), Optional.empty());
+        TopicState state = review.of(topic(4, 3, 1), new Config(List.of()));
         assertThat(state.trouble()).isEmpty();
         assertThat(state.difference().orElseThrow()).contains("partitions 4").doesNotContain("retention");
     }
@@ -112,7 +111,7 @@ class TopicReviewTest {
         List<ConfigEntry> entries = all.entrySet().stream()
                 .map(entry -> new ConfigEntry(entry.getKey(), entry.getValue()))
                 .toList();
-        return review.of(topic, Optional.of(new Config(entries)));
+        return review.of(topic, new Config(entries));
     }
 
     private static TopicDescription topic(int partitions, int copies, int inStep) {
