@@ -15,7 +15,7 @@ import java.util.OptionalInt;
  * @param rpcTimeout silence after which a call between nodes fails ({@code rpc.timeout})
  * @param maxVoters how many nodes vote at most ({@code raft.max-voters})
  * @param snapshotEntries entries after which a snapshot is taken and the log before it purged ({@code raft.snapshot-entries})
- * @param deadVoterTimeout absence after which a voter is removed while a majority lives ({@code raft.dead-voter-timeout}); zero = never
+ * @param deadVoterTimeout silence of a voter's replica after which it is removed while a majority lives ({@code raft.dead-voter-timeout}); zero = never
  * @param rpcInactivity time after which an unused connection to a node is closed ({@code rpc.inactivity-timeout})
  * @param replica voter, read-only or none, which is a front end ({@code cluster.replica})
  * @param expect number of voters to form with ({@code cluster.expect}), empty to count seeds and voters seen

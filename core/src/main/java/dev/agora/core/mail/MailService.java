@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -55,8 +56,8 @@ public interface MailService {
     /** Whether a mailbox has others below it. */
     boolean hasChildren(AccountId account, MailboxId mailbox);
 
-    /** Subscribed names, of mailboxes that exist or not (RFC 9051 §6.3.7), ascending. */
-    List<String> subscriptions(AccountId account);
+    /** Subscribed names, of mailboxes that exist or not (RFC 9051 §6.3.7), ascending. Those without a mailbox go to {@code kept} first, to be counted: the read may wait with them. */
+    List<String> subscriptions(AccountId account, Consumer<String> kept);
 
     /** What the account's messages take, and may take. */
     StorageUse storage(AccountId account);

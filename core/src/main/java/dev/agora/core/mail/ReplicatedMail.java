@@ -40,6 +40,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -118,17 +119,17 @@ public final class ReplicatedMail implements MailService {
     }
 
     @Override
-    public List<String> subscriptions(AccountId account) {
-        // One computation: else each session would hold the first list, uncounted, while it waits to read the second.
-        return store.read(reads -> Turns.whole(() -> {
+    public List<String> subscriptions(AccountId account, Consumer<String> kept) {
+        return store.read(reads -> {
+            TreeSet<String> names = new TreeSet<>(reads.danglingSubscriptions(account));
+            names.forEach(kept);
             List<StoredMailbox> all = reads.mailboxes(account);
             MailboxTree tree = new MailboxTree(all);
-            TreeSet<String> names = new TreeSet<>(reads.danglingSubscriptions(account));
             // A mailbox may have got the name by RENAME.
             all.stream().map(tree::nameOf).forEach(names::remove);
             all.stream().filter(StoredMailbox::isSubscribed).map(tree::nameOf).forEach(names::add);
             return List.copyOf(names);
-        }));
+        });
     }
 
     @Override

@@ -46,7 +46,7 @@ public final class ClusterClock implements WallClock, AutoCloseable {
     /** The clock of a node that does not vote moves no time, and that node notices a jump of it by itself. */
     private static final Duration BYSTANDER_AGE = Duration.ofMinutes(1);
 
-    /** Clocks that show less have lost their time, as without a battery. Even a majority of them dates no mail and revives no token. */
+    /** Clocks that show less have lost their time, as without a battery. Time then goes on from the log, so that no mail is dated in 1970 and no token revives. */
     private static final Instant EARLIEST = Instant.parse("2020-01-01T00:00:00Z");
 
     private final WallClock machine;

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
@@ -265,8 +266,10 @@ final class GroupKeeper {
         Set<NodeId> able = caughtUp(division);
         live.add(joiner.node());
         live.addAll(able);
+        Predicate<NodeId> isAway =
+                node -> settings.deadVoterTimeout().isPositive() && mayLoseSeat(division, present, node);
         present.next(applicant, live, settings.maxVoters())
-                .map(plan -> present.withSameMajority(plan, node -> mayLoseSeat(division, present, node), live))
+                .map(plan -> present.withSameMajority(plan, isAway, live))
                 .filter(plan -> plan.voters().size() >= present.voters().size() || plan.canCommit(able))
                 .ifPresent(plan -> change(replica, present, plan));
         return present.contains(joiner)
@@ -274,22 +277,19 @@ final class GroupKeeper {
                 : reply(JoinAnswer.Kind.WAIT, "node " + directory.identity().node() + " changes the group");
     }
 
-    /** Whether a voter is down, or has been silent for seconds and has no file that the others need. One that is only suspect or starts keeps its seat. */
+    /** Whether a voter has stopped or is down; or is silent, says that it is behind, and has no file that the others need. One that is only suspect keeps its seat. */
     private boolean mayLoseSeat(RaftServer.Division division, GroupPlan present, NodeId node) {
-        if (!settings.deadVoterTimeout().isPositive() || answering(division).contains(node)) {
-            return false;
+        Optional<Member> member = membership.view().member(node);
+        boolean hasStopped =
+                member.filter(known -> known.state() == MemberState.STOPPED).isPresent();
+        if (hasStopped || !runs(division, node)) {
+            return true;
         }
-        boolean isBehind = membership
-                .view()
-                .member(node)
-                .filter(member -> member.metadata().isBehind())
-                .isPresent();
-        return !runs(division, node)
-                || (isBehind
-                        && present.without(node, live(present))
-                                .filter(plan ->
-                                        delay(division, node, plan, true).isEmpty())
-                                .isPresent());
+        return !answering(division).contains(node)
+                && member.filter(known -> known.metadata().isBehind()).isPresent()
+                && present.without(node, live(present))
+                        .filter(plan -> delay(division, node, plan, true).isEmpty())
+                        .isPresent();
     }
 
     private JoinAnswer removeNow(NodeId node, NodeId caller) {

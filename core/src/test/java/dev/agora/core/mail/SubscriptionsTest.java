@@ -24,7 +24,7 @@ final class SubscriptionsTest {
             node.objects.dropMailbox(ann, junk, false, Optional.empty());
             node.mail.delete(ann, "Sent");
 
-            assertThat(node.mail.subscriptions(ann)).contains("Sent").doesNotContain("Junk");
+            assertThat(node.mail.subscriptions(ann, _ -> {})).contains("Sent").doesNotContain("Junk");
         }
     }
 }

@@ -43,7 +43,7 @@ class ReplacementIT {
         try (TestCluster cluster = formed(home, 3, Duration.ofHours(1))) {
             List<NodeId> followers = followers(cluster);
             closeReplica(cluster, followers.getFirst());
-            cluster.gossip(followers.getLast(), MemberState.STOPPED);
+            cluster.gossip(followers.getLast(), MemberState.DOWN);
 
             cluster.start(4, "n4", SEEDS);
 
@@ -74,7 +74,7 @@ class ReplacementIT {
         try (TestCluster cluster = formed(home, 4, Duration.ofSeconds(10))) {
             List<NodeId> followers = followers(cluster);
             closeReplica(cluster, followers.getLast());
-            cluster.gossip(followers.getFirst(), MemberState.STOPPED);
+            cluster.gossip(followers.getFirst(), MemberState.DOWN);
 
             await().atMost(LONG).until(() -> voters(cluster).size() == 3);
 

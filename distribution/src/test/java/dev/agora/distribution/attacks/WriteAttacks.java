@@ -48,21 +48,25 @@ final class WriteAttacks {
     private WriteAttacks() {}
 
     /** Puts a message into the inbox and into each group of new mailboxes, which are named by their numbers. */
-    private static void spread(Attacker attacker, int groups, List<String> keywords, IntFunction<String> messageId) {
+    private static void spread(Attacker attacker, int groups, List<String> keywords, IntFunction<String> messageId)
+            throws Exception {
         List<String> mailboxes =
                 attacker.create("Mailbox", groups * GROUP_SIZE, number -> Map.of("name", "box" + number));
-        attacker.create(
+        List<String> emails = attacker.create(
                 "Email",
                 groups,
                 group -> Map.of(
                         "messageId", List.of(messageId.apply(group)),
                         "keywords", setOf(keywords.stream()),
-                        "mailboxIds",
-                                setOf(Stream.concat(
-                                        Stream.of("m1"),
-                                        mailboxes.stream()
-                                                .skip((long) group * GROUP_SIZE)
-                                                .limit(GROUP_SIZE)))));
+                        "mailboxIds", Map.of("m1", true)));
+        // Afterwards, for no message joins a thread that is wide already (ADR 144).
+        for (int group = 0; group < groups; group++) {
+            List<String> own = mailboxes.subList(group * GROUP_SIZE, (group + 1) * GROUP_SIZE);
+            var patch = Map.of("mailboxIds", setOf(Stream.concat(Stream.of("m1"), own.stream())));
+            var _ = attacker.post(List.of(
+                            attacker.invocation("Email/set", Map.of("update", Map.of(emails.get(group), patch)), "c")))
+                    .requiredAt("/updated/" + emails.get(group));
+        }
     }
 
     private static Map<String, Boolean> setOf(Stream<String> names) {
@@ -70,7 +74,7 @@ final class WriteAttacks {
     }
 
     /** Keywords that differ only at their ends take long to compare. */
-    private static void spreadKeywords(Attacker attacker, int groups) {
+    private static void spreadKeywords(Attacker attacker, int groups) throws Exception {
         spread(attacker, groups, listOf(100, number -> "k".repeat(250) + number), group -> group + "@x");
     }
 

@@ -325,7 +325,7 @@ class DirectoryImportTest {
                 files.mailbox("work");
             }
 
-            assertThat(kept.mail.subscriptions(ACCOUNT)).contains("work", "work/now");
+            assertThat(kept.mail.subscriptions(ACCOUNT, _ -> {})).contains("work", "work/now");
         }
     }
 

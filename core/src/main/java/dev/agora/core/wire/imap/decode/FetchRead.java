@@ -114,7 +114,7 @@ final class FetchRead {
                 case "BINARY" -> new FetchItem.Binary(binaryPart(), false, partial());
                 case "BINARY.PEEK" -> new FetchItem.Binary(binaryPart(), true, partial());
                 case "BINARY.SIZE" -> new FetchItem.BinarySize(binaryPart());
-                default -> throw new BadSyntax("No section for " + name);
+                default -> throw new BadSyntax("No section for " + shown(name));
             };
         }
         Simple simple = Tokens.oneOf(Simple.values(), Simple::word, name)

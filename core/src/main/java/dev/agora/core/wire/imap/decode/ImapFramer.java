@@ -33,7 +33,7 @@ public final class ImapFramer {
     private static final int FREE_RANGES = 1024;
 
     private static final Pattern UPLOAD =
-            Pattern.compile("\\S+ (?:APPEND|(?:UID )?REPLACE \\S+) (.*)", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+            Pattern.compile("\\S++ (?:APPEND|(?:UID )?REPLACE \\S++) (.*)", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final long MOST_SKIPPED = 1L << 20;
     private static final byte[] NOTHING = {};
 
@@ -272,7 +272,9 @@ public final class ImapFramer {
         if (limits.messageBytes() == 0) {
             return false;
         }
-        Matcher upload = UPLOAD.matcher(text(lines.getFirst().array()));
+        byte[] first = lines.getFirst().array();
+        // This runs for each literal, so it does not look at all of a long set.
+        Matcher upload = UPLOAD.matcher(text(Arrays.copyOf(first, Math.min(first.length, limits.lineBytes()))));
         return upload.matches() && (lines.size() > 1 || !upload.group(1).isEmpty());
     }
 

@@ -70,7 +70,7 @@ final class ListCommand {
     }
 
     private List<String> subscriptions() {
-        List<String> subscriptions = client.mail.subscriptions(client.account());
+        List<String> subscriptions = client.mail.subscriptions(client.account(), name -> keep(0, name));
         subscriptions.forEach(name -> keep(NAME_OCTETS, name));
         return subscriptions;
     }
