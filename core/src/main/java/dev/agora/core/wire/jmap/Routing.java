@@ -159,8 +159,9 @@ final class Routing {
 
     /** Whether a program is made with a library that follows no redirected POST (ADR 38). */
     private static boolean stays(String agent) {
-        return Stream.of("libwww-perl/", "HTTP-Tiny/", "python-httpx/", "(dart:io)", "jmap-client/")
-                .anyMatch(agent::contains);
+        return agent.equals("hm3") // Cypht
+                || Stream.of("libwww-perl/", "HTTP-Tiny/", "python-httpx/", "(dart:io)", "jmap-client/")
+                        .anyMatch(agent::contains);
     }
 
     /** Whether the client reaches this node as the others do, so that it can reach them too. */

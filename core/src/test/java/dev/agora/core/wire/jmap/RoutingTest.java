@@ -155,6 +155,7 @@ final class RoutingTest {
         assertThat(browser.body()).contains("\"created\":{\"x\":");
         assertThat(create("Three", "User-Agent", "Dart/3.5 (dart:io)").statusCode())
                 .isEqualTo(200);
+        assertThat(create("Four", "User-Agent", "hm3").statusCode()).as("Cypht").isEqualTo(200);
         assertThat(perl.body()).contains("\"created\":{\"x\":");
     }
 
