@@ -3,7 +3,9 @@ package dev.agora.core.wire.jmap.call;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** A call fails as a whole, or an object of a set (RFC 8620 §3.6.2, §5.3). Thrown by methods, written by {@link JmapProcessor} or {@link SetMethod}. */
 public final class MethodError extends RuntimeException {
@@ -51,6 +53,15 @@ public final class MethodError extends RuntimeException {
             properties.add(property);
         }
         return this;
+    }
+
+    /** The same error of an object that lies at {@code path} in another one. Its properties become paths from there, but for those that {@code isWhole} already. */
+    public MethodError below(String path, Predicate<String> isWhole) {
+        List<String> inner =
+                json.path("properties").valueStream().map(JsonNode::asText).toList();
+        json.remove("properties");
+        inner.forEach(property -> about(isWhole.test(property) ? property : path + "/" + property));
+        return inner.isEmpty() ? about(path) : this;
     }
 
     /** The error as that of one object among several. @throws MethodError this one, when it ends the whole call */

@@ -20,6 +20,7 @@ final class DraftBody {
     private static final String TEXT = "textBody";
     private static final String HTML = "htmlBody";
     private static final String ATTACHMENTS = "attachments";
+    private static final String VALUES = "bodyValues";
     private static final Set<String> PROPERTIES = Set.of(
             "partId",
             "blobId",
@@ -52,11 +53,9 @@ final class DraftBody {
         if (hasStructure && (isGiven(TEXT) || isGiven(HTML) || isGiven(ATTACHMENTS))) {
             throw MethodError.invalidProperties(
                     "the body is given either by bodyStructure or by its parts",
-                    Stream.of(STRUCTURE, TEXT, HTML, ATTACHMENTS)
-                            .filter(this::isGiven)
-                            .toArray(String[]::new));
+                    Stream.of(TEXT, HTML, ATTACHMENTS).filter(this::isGiven).toArray(String[]::new));
         }
-        DraftPart body = hasStructure ? part(email.get(STRUCTURE), STRUCTURE) : ofLists();
+        DraftPart body = hasStructure ? part(email.get(STRUCTURE), STRUCTURE, STRUCTURE) : ofLists();
         if (!missing.isEmpty()) {
             throw new MethodError("blobNotFound", "there are no such blobs")
                     .with("notFound", Json.array(missing, id -> id));
@@ -77,8 +76,9 @@ final class DraftBody {
         only(HTML, "text/html").ifPresent(alternatives::add);
         List<DraftPart> shown = new ArrayList<>(wrapped("alternative", alternatives));
         List<DraftPart> attached = new ArrayList<>();
+        int place = 0;
         for (JsonNode attachment : email.path(ATTACHMENTS)) {
-            (isShown(attachment) ? shown : attached).add(part(attachment, ATTACHMENTS));
+            (isShown(attachment) ? shown : attached).add(part(attachment, ATTACHMENTS, ATTACHMENTS + "/" + place++));
         }
         List<DraftPart> all = new ArrayList<>(wrapped("related", shown));
         all.addAll(attached);
@@ -107,26 +107,27 @@ final class DraftBody {
         if (!isOne) {
             throw MethodError.invalidProperties(property + " has exactly one part, of type " + type, property);
         }
-        return Optional.of(part(((ObjectNode) parts.get(0)).put("type", type), property));
+        return Optional.of(part(((ObjectNode) parts.get(0)).put("type", type), property, property + "/0"));
     }
 
-    private DraftPart part(JsonNode json, String property) {
+    /** A part in the message's {@code property}, at {@code path} from the object around it. Errors name whole paths (RFC 8620 §5.3). */
+    private DraftPart part(JsonNode json, String property, String path) {
         if (!(json instanceof ObjectNode part)) {
-            throw MethodError.invalidProperties("a part is an object", property);
-        }
-        for (String name : part.propertyStream().map(Map.Entry::getKey).toList()) {
-            if (!PROPERTIES.contains(name) && !name.startsWith("header:")) {
-                throw MethodError.invalidProperties("a part has no property '" + name + "' to set", property);
-            }
+            throw MethodError.invalidProperties("a part is an object", path);
         }
         try {
             return read(part, property);
         } catch (MethodError wrong) {
-            throw wrong.about(property);
+            throw wrong.below(path, inner -> inner.startsWith(VALUES + "/"));
         }
     }
 
     private DraftPart read(ObjectNode part, String property) {
+        for (String name : part.propertyStream().map(Map.Entry::getKey).toList()) {
+            if (!PROPERTIES.contains(name) && !name.startsWith("header:")) {
+                throw MethodError.invalidProperties("a part has no property '" + name + "' to set", name);
+            }
+        }
         PartFields fields = new PartFields(part).given();
         String type = fields.type();
         boolean hasText = part.hasNonNull("partId");
@@ -139,7 +140,7 @@ final class DraftBody {
                 throw MethodError.invalidProperties("a multipart has subParts and nothing else");
             }
             List<DraftPart> parts = new ArrayList<>();
-            part.path("subParts").forEach(inner -> parts.add(part(inner, property)));
+            part.path("subParts").forEach(inner -> parts.add(part(inner, property, "subParts/" + parts.size())));
             return new DraftPart.Multipart(fields.describing(type, "", ""), parts);
         }
         if (hasText == hasBlob) {
@@ -150,15 +151,20 @@ final class DraftBody {
     }
 
     private DraftPart text(ObjectNode part, PartFields fields, String type, String disposition) {
-        if (part.hasNonNull("charset") || part.hasNonNull("size")) {
-            throw MethodError.invalidProperties("a part with a partId has neither a charset nor a size");
+        String[] surplus = Stream.of("charset", "size").filter(part::hasNonNull).toArray(String[]::new);
+        if (surplus.length > 0) {
+            throw MethodError.invalidProperties("a part with a partId has neither a charset nor a size", surplus);
         }
-        JsonNode value = email.path("bodyValues").path(part.get("partId").asText());
-        boolean isWhole = value.path("value").isTextual()
-                && !value.path("isEncodingProblem").asBoolean()
-                && !value.path("isTruncated").asBoolean();
-        if (!isWhole) {
-            throw MethodError.invalidProperties("bodyValues has no whole text for the part", "bodyValues");
+        String id = part.get("partId").asText();
+        JsonNode value = email.path(VALUES).path(id);
+        String[] flaws = Stream.of("value", "isEncodingProblem", "isTruncated")
+                .filter(name -> name.equals("value")
+                        ? !value.path(name).isTextual()
+                        : value.path(name).asBoolean())
+                .map(name -> VALUES + "/" + id + "/" + name)
+                .toArray(String[]::new);
+        if (flaws.length > 0) {
+            throw MethodError.invalidProperties("bodyValues has no whole text for the part", flaws);
         }
         String known = type.isEmpty() ? "text/plain" : type;
         String text = value.path("value").textValue();

@@ -95,7 +95,15 @@ record Wanted(
                         arguments.flag("fetchTextBodyValues"),
                         arguments.flag("fetchHTMLBodyValues"),
                         arguments.flag("fetchAllBodyValues"),
-                        arguments.number("maxBodyValueBytes", 0).orElse(0L)));
+                        mostValueOctets(arguments)));
+    }
+
+    private static long mostValueOctets(Arguments arguments) {
+        String name = "maxBodyValueBytes";
+        if (arguments.json().path(name).isNull()) {
+            throw MethodError.invalid(name + " must be a whole number from 0, or be left out");
+        }
+        return arguments.number(name, 0).orElse(0L);
     }
 
     private static List<String> named(

@@ -108,9 +108,12 @@ final class HeaderText {
 
     private static String displayName(String name) {
         String line = CONTROL.matcher(name).replaceAll(" ").strip();
-        return line.contains("=?")
-                ? EncoderUtil.encodeEncodedWord(line, EncoderUtil.Usage.WORD_ENTITY)
-                : EncoderUtil.encodeAddressDisplayName(line);
+        if (line.contains("=?")) {
+            return EncoderUtil.encodeEncodedWord(line, EncoderUtil.Usage.WORD_ENTITY);
+        }
+        String written = EncoderUtil.encodeAddressDisplayName(line);
+        // Only quotes keep the blanks between words as they are (RFC 5322 §3.2.2).
+        return written.equals(line) && line.contains(" ") ? '"' + line + '"' : written;
     }
 
     private static String group(JsonNode value) {

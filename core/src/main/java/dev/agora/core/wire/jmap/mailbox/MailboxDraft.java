@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads the properties that a client sets on a mailbox and checks them against the other mailboxes, so that errors name
@@ -28,6 +29,9 @@ final class MailboxDraft {
 
     private static final String PARENT = "parentId";
     private static final String NAME = "name";
+
+    private static final List<String> SETTABLE = List.of(NAME, PARENT, "role", "sortOrder", "isSubscribed");
+    private static final int MOST_NAMED = 32;
 
     private final SetCall call;
 
@@ -55,7 +59,7 @@ final class MailboxDraft {
                 case "role" -> role = Optional.of(role(value));
                 case "sortOrder" -> sortOrder = Optional.of(value.isNull() ? 0 : order(value));
                 case "isSubscribed" -> isSubscribed = Optional.of(flag(value));
-                default -> throw MethodError.notSettable(property.getKey());
+                default -> throw notSettable(object);
             }
         }
         if (name.isEmpty() && present.isEmpty()) {
@@ -63,6 +67,20 @@ final class MailboxDraft {
         }
         requireFree(parent, name);
         return new MailboxFields(parent, name, role, sortOrder, isSubscribed);
+    }
+
+    /** Names all such properties of the object, and each of its rights (RFC 8620 §5.3). */
+    private static MethodError notSettable(ObjectNode object) {
+        String[] paths = object.propertyStream()
+                .filter(property -> !SETTABLE.contains(property.getKey()))
+                .flatMap(property -> property.getKey().equals("myRights")
+                                && property.getValue().isObject()
+                                && !property.getValue().isEmpty()
+                        ? property.getValue().propertyStream().map(right -> "myRights/" + right.getKey())
+                        : Stream.of(property.getKey()))
+                .limit(MOST_NAMED)
+                .toArray(String[]::new);
+        return MethodError.invalidProperties("a client sets only " + String.join(", ", SETTABLE), paths);
     }
 
     private void requireFree(Optional<Long> parent, Optional<String> name) {
