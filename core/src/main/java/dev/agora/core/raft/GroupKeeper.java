@@ -16,14 +16,12 @@ import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.GroupPlan;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
-import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wireformat.raft.JoinAnswer;
 import dev.agora.core.wireformat.raft.JoinRequest;
 import dev.agora.core.wireformat.raft.RemoveRequest;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +58,7 @@ final class GroupKeeper {
     private final RatisGroup group;
     private final Ticker ticker;
     private final DeadVoters dead;
+    private final Attendance attendance;
     /** Completed by the thread that starts the node. Until then nobody joins or leaves. */
     private final CompletableFuture<Removals> removals = new CompletableFuture<>();
 
@@ -86,6 +85,13 @@ final class GroupKeeper {
         this.group = group;
         this.ticker = ticker;
         this.dead = new DeadVoters(settings.deadVoterTimeout());
+        this.attendance = new Attendance(
+                directory.identity().node(),
+                membership,
+                ratis,
+                group,
+                settings.electionTimeout(),
+                node -> needOfData.apply(node));
     }
 
     /** Safe for all threads. */
@@ -108,7 +114,7 @@ final class GroupKeeper {
         }
         GroupPlan present = group.members(division);
         List<NodeId> miscast = present.miscast(kinds());
-        Set<NodeId> notAway = answering(division);
+        Set<NodeId> notAway = attendance.answering(division);
         notAway.addAll(miscast); // A voter that runs as a front end now may be needed for its files.
         List<Founder> overdue = dead.overdue(present.voters(), notAway, ticker.nanos());
         if (aim != null) {
@@ -123,9 +129,10 @@ final class GroupKeeper {
             return;
         }
         NodeId first = overdue.getFirst().node();
-        present.withoutDead(overdue, live(present))
-                .filter(plan ->
-                        delay(division, first, plan, runs(division, first)).isEmpty())
+        present.withoutDead(overdue, attendance.live(present))
+                .filter(plan -> attendance
+                        .delay(division, first, plan, attendance.runs(division, first))
+                        .isEmpty())
                 .ifPresent(plan -> {
                     log.warn(
                             "the replicas of voters {} have not answered for raft.dead-voter-timeout ({}) and are removed one by one, so that fewer are needed; they join"
@@ -136,26 +143,18 @@ final class GroupKeeper {
                 });
     }
 
-    /** This node, and the voters whose replicas answer it. Gossip also calls a node alive whose replica is closed, and one dead whose UDP port is blocked. */
-    private Set<NodeId> answering(RaftServer.Division division) {
-        Set<NodeId> voters = new HashSet<>(Set.of(directory.identity().node()));
-        group.answeringVoters(division, settings.electionTimeout())
-                .forEach(peer -> PeerNames.node(peer).ifPresent(voters::add));
-        return voters;
-    }
-
     /** Takes a node out of the group; a read-only replica then asks to come in without a vote. Returns false when the others cannot do without it yet. */
     private boolean recast(ClusterEpoch replica, RaftServer.Division division, GroupPlan present, NodeId node) {
-        Optional<GroupPlan> plan = present.without(node, live(present));
+        Optional<GroupPlan> plan = present.without(node, attendance.live(present));
         if (plan.isEmpty()) {
             return false;
         }
         if (node.equals(directory.identity().node())) {
-            Set<NodeId> staying = live(plan.get());
+            Set<NodeId> staying = attendance.live(plan.get());
             present.miscast(kinds()).forEach(staying::remove); // Two of those would hand over to each other for ever.
             return handOver(replica, division, staying).isPresent();
         }
-        if (delay(division, node, plan.get(), true).isPresent()) {
+        if (attendance.delay(division, node, plan.get(), true).isPresent()) {
             return false;
         }
         log.info("node {} has another cluster.replica than before, and leaves the group", node);
@@ -262,12 +261,12 @@ final class GroupKeeper {
         boolean caughtUp = request.getApplied() + RatisGroup.CAUGHT_UP_ENTRIES
                 >= ratis.status().appliedIndex();
         GroupPlan.Applicant applicant = new GroupPlan.Applicant(joiner, !request.getReadOnly(), caughtUp);
-        Set<NodeId> live = live(present);
-        Set<NodeId> able = caughtUp(division);
+        Set<NodeId> live = attendance.live(present);
+        Set<NodeId> able = attendance.caughtUp(division);
         live.add(joiner.node());
         live.addAll(able);
         Predicate<NodeId> isAway =
-                node -> settings.deadVoterTimeout().isPositive() && mayLoseSeat(division, present, node);
+                node -> settings.deadVoterTimeout().isPositive() && attendance.mayLoseSeat(division, present, node);
         present.next(applicant, live, settings.maxVoters())
                 .map(plan -> present.withSameMajority(plan, isAway, live))
                 .filter(plan -> plan.voters().size() >= present.voters().size() || plan.canCommit(able))
@@ -275,21 +274,6 @@ final class GroupKeeper {
         return present.contains(joiner)
                 ? reply(JoinAnswer.Kind.MEMBER, "")
                 : reply(JoinAnswer.Kind.WAIT, "node " + directory.identity().node() + " changes the group");
-    }
-
-    /** Whether a voter has stopped or is down; or is silent, says that it is behind, and has no file that the others need. One that is only suspect keeps its seat. */
-    private boolean mayLoseSeat(RaftServer.Division division, GroupPlan present, NodeId node) {
-        Optional<Member> member = membership.view().member(node);
-        boolean hasStopped =
-                member.filter(known -> known.state() == MemberState.STOPPED).isPresent();
-        if (hasStopped || !runs(division, node)) {
-            return true;
-        }
-        return !answering(division).contains(node)
-                && member.filter(known -> known.metadata().isBehind()).isPresent()
-                && present.without(node, live(present))
-                        .filter(plan -> delay(division, node, plan, true).isEmpty())
-                        .isPresent();
     }
 
     private JoinAnswer removeNow(NodeId node, NodeId caller) {
@@ -308,7 +292,7 @@ final class GroupKeeper {
                     ? reply(JoinAnswer.Kind.MEMBER, "node " + node + " is not in the group")
                     : reply(JoinAnswer.Kind.WAIT, "node " + node + " is being removed");
         }
-        Optional<GroupPlan> next = present.without(node, live(present));
+        Optional<GroupPlan> next = present.without(node, attendance.live(present));
         if (next.isEmpty()) {
             String lack = "without node " + node + " no majority of the voters would be alive and have their data";
             return present.of(node).stream().map(Founder::data).anyMatch(removals.join()::contains)
@@ -318,14 +302,15 @@ final class GroupKeeper {
         if (node.equals(directory.identity().node())) {
             return reply(
                     JoinAnswer.Kind.WAIT,
-                    handOver(replica.get(), division, live(next.get()))
+                    handOver(replica.get(), division, attendance.live(next.get()))
                             .map(successor -> "leadership is handed over to node " + successor)
                             .orElse("no other voter lives and has caught up, so none could lead"));
         }
         if (aim != null && !aim.of(node).isEmpty()) {
             return reply(JoinAnswer.Kind.WAIT, "another node is being taken in or out; try again when that is done");
         }
-        Optional<String> delay = delay(division, node, next.get(), node.equals(caller) || runs(division, node));
+        Optional<String> delay =
+                attendance.delay(division, node, next.get(), node.equals(caller) || attendance.runs(division, node));
         if (delay.isPresent()) {
             return reply(JoinAnswer.Kind.WAIT, delay.get());
         }
@@ -354,54 +339,6 @@ final class GroupKeeper {
                 .build();
     }
 
-    /**
-     * Why the group cannot change to a plan without this node yet; empty when it can. A change to voters that have not caught up would stop all mail.
-     *
-     * @param runs whether files can be fetched from the node. To wait for one that is down would protect nothing
-     */
-    private Optional<String> delay(RaftServer.Division division, NodeId node, GroupPlan plan, boolean runs) {
-        Set<NodeId> able = caughtUp(division);
-        able.retainAll(live(plan));
-        Optional<String> lacksEntries = Optional.of(
-                        "a voter that stays is still catching up, or its replica does not answer")
-                .filter(_ -> !plan.canCommit(able));
-        return runs ? lacksData(node).or(() -> lacksEntries).or(() -> lacksFiles(plan, able)) : lacksEntries;
-    }
-
-    /** This node, and the voters that answer it and have about all entries. */
-    private Set<NodeId> caughtUp(RaftServer.Division division) {
-        Set<NodeId> voters = new HashSet<>(names(group.caughtUpVoters(division, settings.electionTimeout())));
-        voters.add(directory.identity().node());
-        return voters;
-    }
-
-    /** Why some large messages would be on less than a majority of a plan's voters. One that has not applied its entries does not know what it lacks. */
-    private Optional<String> lacksFiles(GroupPlan plan, Set<NodeId> able) {
-        List<NodeId> fetching = membership.view().live().stream()
-                .filter(member ->
-                        member.metadata().isFetching() || member.metadata().isBehind())
-                .map(Member::id)
-                .filter(names(plan.voters())::contains)
-                .toList();
-        Set<NodeId> complete = new HashSet<>(able);
-        fetching.forEach(complete::remove);
-        return Optional.of(
-                        "voters " + fetching
-                                + " stay, and still lack large messages, or have not caught up; 'agora cluster explain' tells more")
-                .filter(_ -> !plan.canCommit(complete));
-    }
-
-    /** Why a node must stay although the log can do without it: large messages are not in the log, and this store may be damaged. */
-    private Optional<String> lacksData(NodeId node) {
-        return needOfData.apply(node).map(need -> "node " + directory.identity().node() + " " + need);
-    }
-
-    private boolean runs(RaftServer.Division division, NodeId node) {
-        return membership.view().livePeers().stream()
-                        .anyMatch(member -> member.id().equals(node))
-                || answering(division).contains(node);
-    }
-
     /** Has the directories of a node noted as removed, also one that is not in the group yet; returns whether they are. */
     private boolean noteRemoval(GroupPlan present, NodeId node) {
         Stream<DataId> inSight = membership.view().member(node).stream()
@@ -425,22 +362,6 @@ final class GroupKeeper {
             var _ = group.transfer(replica, voter);
         });
         return successor.map(Founder::node);
-    }
-
-    /** The nodes that can take part. One that came back with another directory cannot use the vote of its earlier one. */
-    private Set<NodeId> live(GroupPlan plan) {
-        Set<NodeId> live = new HashSet<>();
-        for (Member member : membership.view().members()) {
-            if (member.state() == MemberState.ALIVE
-                    && !plan.hasLostVoter(
-                            new Founder(member.id(), member.metadata().data()))
-                    && member.hasReplica()
-                    && member.metadata().formatVersion() >= ratis.logFormat()) {
-                live.add(member.id());
-            }
-        }
-        live.add(directory.identity().node());
-        return live;
     }
 
     private void change(ClusterEpoch replica, GroupPlan from, GroupPlan to) {
