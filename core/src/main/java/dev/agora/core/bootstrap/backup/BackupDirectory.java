@@ -4,12 +4,12 @@ import dev.agora.core.bootstrap.files.Links;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.Causes;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.FileChunks;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -88,9 +88,9 @@ public final class BackupDirectory {
         return label;
     }
 
-    /** Whether a backup was ever finished here. */
-    public boolean holdsOne() {
-        return Files.isRegularFile(root.resolve(SUMS), LinkOption.NOFOLLOW_LINKS);
+    /** Whether a backup was ever finished here. @throws IOException when the disk does not say: a "no" would let it be replaced unchecked */
+    public boolean holdsOne() throws IOException {
+        return DurableFiles.exists(root.resolve(SUMS));
     }
 
     /** Visits all files in the order in which they were written. */
