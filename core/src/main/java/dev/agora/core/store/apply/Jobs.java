@@ -37,7 +37,7 @@ final class Jobs {
 
     private static final int MOST_ORIGINALS = 100;
 
-    /** Each step rewrites the list. Beyond it, a session is told of its own changes as if others had made them. */
+    /** Each step rewrites the list. Beyond it, a session is told of its own changes as if others had made them. Part of the log's format. */
     private static final int MOST_RANGES = 4096;
 
     private Jobs() {}

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The threads that one operation touches: changed in memory, written by {@link #write}. Confined to the applying thread. */
 final class ThreadRows {
-    /** The row of a thread in about 250 mailboxes. Each message that joins a thread rewrites its row, and one mail can have 1,000 recipients. */
+    /** The row of a thread in about 250 mailboxes. Each message that joins a thread rewrites its row, and one mail can have 1,000 recipients. Part of the log's format. */
     private static final int WIDE_OCTETS = 2048;
 
     private final WriteSet writes;
