@@ -9,6 +9,7 @@ import dev.agora.core.runtime.Causes;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.URL;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -115,6 +118,12 @@ final class AcmeServer implements AutoCloseable {
             } finally {
                 fetchesNonce = false;
             }
+        }
+
+        /** Agora follows no link. The library's version 4.0 fails on a field that has several, also in the answer that brings the certificate. */
+        @Override
+        public Collection<URL> getLinks(String relation) {
+            return List.of();
         }
 
         @Override
