@@ -1,12 +1,10 @@
 package dev.agora.core.gossip;
 
-import com.google.protobuf.ByteString;
 import dev.agora.core.gossip.engine.GossipConfig;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * This node as it enters gossip: who it is, its addresses, its seeds, and the times of the protocol.
@@ -22,8 +20,8 @@ public record LocalNode(
         seeds = List.copyOf(seeds);
     }
 
-    /** The same with a way to tell front ends from replicas by what they say of themselves. */
-    public LocalNode withFrontEnds(Predicate<ByteString> isFrontEnd) {
-        return new LocalNode(node, boot, bind, advertise, seeds, config.withFrontEnds(isFrontEnd));
+    /** The same with another configuration of the protocol. */
+    public LocalNode with(GossipConfig other) {
+        return new LocalNode(node, boot, bind, advertise, seeds, other);
     }
 }

@@ -67,6 +67,7 @@ public final class UdpGossip implements AutoCloseable {
     private long silencesNanos; // Confined to the lane.
     private volatile Map<BootId, Silence> silences = Map.of(); // Published by the lane to silences().
     private volatile boolean established; // Published by the lane to isEstablished().
+    private volatile Optional<String> twinCluster = Optional.empty(); // Published by the lane to twinCluster().
     private volatile long replayed; // Published by the lane to counters().
     private volatile long strangers; // Published by the lane to counters().
 
@@ -166,6 +167,11 @@ public final class UdpGossip implements AutoCloseable {
         return foreign.otherKeys();
     }
 
+    /** That a node which this one has lately called is of another cluster, which has a node with this one's id; with the remedy. Empty otherwise. */
+    public Optional<String> twinCluster() {
+        return twinCluster;
+    }
+
     /** Changes what this node says of itself; {@code change} gets the present bytes, on the lane. */
     public void describe(UnaryOperator<ByteString> change) {
         lane.execute(() -> step(new GossipEvent.Describe(
@@ -242,8 +248,21 @@ public final class UdpGossip implements AutoCloseable {
             seeds.resolve(found -> tell(new GossipEvent.SeedsResolved(found)));
         }
         established = engine.isEstablished();
+        noteTwinCluster();
         replayed = engine.replayed();
         strangers = engine.strangersRefused();
+    }
+
+    private void noteTwinCluster() {
+        Optional<String> words = engine.twinCluster(ticker.nanos())
+                .map(address -> "the node at " + address + " is of another cluster with the same key, which has a node "
+                        + engine.self().id()
+                        + " too, so it ignores this one: correct cluster.seed-nodes or data.path, or run 'agora cluster remove' for a node"
+                        + " that had this address and is gone for good");
+        if (words.isPresent() && twinCluster.isEmpty()) {
+            log.warn("{}", words.get());
+        }
+        twinCluster = words;
     }
 
     /** A node that nobody answers doubts itself, and is slow to suspect anybody. So a missed probe counts too. */

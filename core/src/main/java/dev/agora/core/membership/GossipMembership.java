@@ -51,7 +51,9 @@ public final class GossipMembership implements Membership, AutoCloseable {
         Member own = new Member(local.node(), local.boot(), MemberState.ALIVE, metadata, local.advertise());
         this.view = new MembershipView(own, List.of(own));
         this.gossip = UdpGossip.start(
-                local.withFrontEnds(GossipMembership::isFrontEnd),
+                local.with(local.config()
+                        .withFrontEnds(GossipMembership::isFrontEnd)
+                        .withClusters(GossipMembership::clusterTag)),
                 MetadataCodec.encodeFirst(metadata),
                 sealer,
                 ticker,
@@ -150,6 +152,11 @@ public final class GossipMembership implements Membership, AutoCloseable {
         return gossip.otherKeys();
     }
 
+    /** {@link UdpGossip#twinCluster}. */
+    public Optional<String> twinCluster() {
+        return gossip.twinCluster();
+    }
+
     /** Tells all that this node stops, then closes. */
     public void stop() {
         gossip.farewell(new GossipEvent.Stop());
@@ -231,6 +238,13 @@ public final class GossipMembership implements Membership, AutoCloseable {
         return MetadataCodec.decode(description)
                 .filter(metadata -> metadata.replica() == ReplicaKind.NONE)
                 .isPresent();
+    }
+
+    private static int clusterTag(ByteString description) {
+        return MetadataCodec.decode(description)
+                .flatMap(NodeMetadata::cluster)
+                .map(cluster -> (int) cluster.low() | 1)
+                .orElse(0);
     }
 
     private static Optional<Member> member(PeerFact fact) {

@@ -37,13 +37,17 @@ final class DerivedNodeId {
      */
     static boolean takeNext(DataDirectory directory, HostPort own, HostPort namesake) throws IOException {
         Identity taken = directory.identity();
-        boolean isOneAddress = own.port() == namesake.port()
-                && !Collections.disjoint(Hosts.addresses(own.host()), Hosts.addresses(namesake.host()));
-        if (isOneAddress || !taken.equals(Identity.empty(taken.node(), taken.data()))) {
+        if (isOneAddress(own, namesake) || !taken.equals(Identity.empty(taken.node(), taken.data()))) {
             return false;
         }
         directory.change(_ -> Identity.empty(positive(taken.node().value() + 1), taken.data()));
         return true;
+    }
+
+    /** Whether two addresses lead to one port. May wait for DNS. */
+    static boolean isOneAddress(HostPort one, HostPort other) {
+        return one.port() == other.port()
+                && !Collections.disjoint(Hosts.addresses(one.host()), Hosts.addresses(other.host()));
     }
 
     private static NodeId positive(int number) {

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LastVoters {
     private static final Logger log = LoggerFactory.getLogger(LastVoters.class);
+    private static final String FILE = "voters";
     private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final Pattern LINE = Pattern.compile("(\\S+) ([0-9]{1,5})");
 
@@ -37,10 +38,16 @@ final class LastVoters {
 
     /** Reads the file. Its first line is the node's own address: a copy on another machine must not call the cluster that it was taken from. */
     LastVoters(Path directory, HostPort self) {
-        this.file = directory.resolve("voters");
+        this.file = directory.resolve(FILE);
         this.self = self;
         List<HostPort> lines = read(file);
         this.addresses = lines.indexOf(self) == 0 ? lines.subList(1, lines.size()) : List.of();
+    }
+
+    /** The voters that the file names if a node with another address wrote it; else none. */
+    static List<HostPort> ofAnotherAddress(Path directory, HostPort self) {
+        List<HostPort> lines = read(directory.resolve(FILE));
+        return lines.indexOf(self) == 0 ? List.of() : lines.stream().skip(1).toList();
     }
 
     /** Begins to look. The lane is the caller's to close. */

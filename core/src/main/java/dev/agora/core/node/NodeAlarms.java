@@ -57,8 +57,9 @@ final class NodeAlarms implements MembershipAlarms {
             return;
         }
         namesake = otherAddress;
-        end("node id " + self + " is taken by the live process of boot " + otherBoot + " at " + otherAddress
-                + "; this node refuses to run: set cluster.node-id to a free one with an empty data.path");
+        end(
+                "node id " + self + " is taken by the live process of boot " + otherBoot + " at " + otherAddress
+                        + "; this node refuses to run. If one of the two is a copy of the other, stop the copy. Else give this node its own cluster.advertise-addr and cluster.node-id, with an empty data.path");
     }
 
     @Override

@@ -143,7 +143,7 @@ public final class NodeAssembly {
         NodeCertificate tls = new NodeCertificate(secret, identity.node(), cluster.advertiseAddr(), random);
         HostPort busAddress = BusPort.of(cluster);
         NodeAlarms alarms = new NodeAlarms(identity.node(), node);
-        GossipMembership membership = membership(identity, boot, secret, busAddress, alarms);
+        GossipMembership membership = membership(directory, boot, secret, busAddress, alarms);
         if (!passesGate(directory, membership, alarms)) {
             node.startsAgain("a node that had this address before still has its id, " + identity.node());
             return node;
@@ -213,12 +213,19 @@ public final class NodeAssembly {
     }
 
     private GossipMembership membership(
-            Identity identity, BootId boot, ClusterSecret secret, HostPort busAddress, NodeAlarms alarms) {
+            DataDirectory directory, BootId boot, ClusterSecret secret, HostPort busAddress, NodeAlarms alarms)
+            throws IOException {
+        Identity identity = directory.identity();
         LocalNode local = GossipSetup.local(config.cluster(), identity, boot);
         NodeMetadata metadata = GossipSetup.metadata(config.cluster(), identity, busAddress);
+        RefusedCopy copy = new RefusedCopy(directory.path(), metadata.rpc());
         PlaneSealer sealer = new PlaneSealer(secret.keychain(), Plane.GOSSIP, identity.node(), boot);
         GossipMembership membership =
                 closing.add("membership", new GossipMembership(local, metadata, sealer, ticker, random, alarms));
+        if (identity.cluster().isPresent()) {
+            closing.add(
+                    "note of a copy", () -> copy.note(membership.view().self().gossip(), alarms.namesake()));
+        }
         new KeyFollower(secret.keychain(), membership).start();
         return membership;
     }

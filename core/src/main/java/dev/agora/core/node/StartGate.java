@@ -57,6 +57,12 @@ final class StartGate {
             }
             LockSupport.parkNanos(STEP.toNanos());
         }
+        // A node that sees nobody has called its seeds only. Of those that it sees, ClusterFit has judged.
+        Optional<String> twin = membership.twinCluster();
+        if (twin.isPresent()
+                && membership.view().withOtherClusters().livePeers().isEmpty()) {
+            throw new IllegalStateException(twin.get());
+        }
     }
 
     /** False while that is not known yet. @throws IllegalStateException when the node must not run */

@@ -1,6 +1,9 @@
 package dev.agora.core.raft;
 
 import dev.agora.core.config.RaftConfig;
+import dev.agora.core.membership.Member;
+import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.LogMark;
@@ -25,6 +28,7 @@ import dev.agora.core.runtime.UncaughtFailures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ExitUtils;
@@ -43,16 +47,16 @@ record RaftParts(
         Sources sources = around.sources();
         Identity identity = directory.identity();
         RpcDispatcher dispatcher = new RpcDispatcher();
+        Function<NodeId, Optional<NodeMetadata>> said = node ->
+                around.membership().view().withOtherClusters().member(node).map(Member::metadata);
         GrpcNodeRpc rpc = new GrpcNodeRpc(
                 identity.node(),
                 around.tls(),
-                node -> around.membership()
-                        .view()
-                        .withOtherClusters()
-                        .member(node)
-                        .map(member -> member.metadata().rpc()),
+                node -> said.apply(node).map(NodeMetadata::rpc),
+                node -> said.apply(node).flatMap(NodeMetadata::cluster),
                 dispatcher,
                 settings.rpcInactivity());
+        rpc.allowAcrossClusters(Standings.METHOD, Recovery.METHOD, GroupKeeper.JOIN);
         PeerTls peerTls = new PeerTls(around.tls());
         NextEntry next = new NextEntry(sources.ticker());
         IncomingSnapshots incoming = new IncomingSnapshots(sources.ticker());
@@ -79,7 +83,7 @@ record RaftParts(
                     return machines.open();
                 })
                 .setProperties(RatisProperties.properties(settings, around.listen(), storage))
-                .setParameters(senders.parameters(new RpcPort(dispatcher, rpc::disconnected, peer, peerTls)))
+                .setParameters(senders.parameters(new RpcPort(dispatcher, rpc, peer, peerTls)))
                 .build();
         RatisProperties.afterBuild(server.getProperties(), settings, storage);
         RatisLog ratis = new RatisLog(server, settings, machines);

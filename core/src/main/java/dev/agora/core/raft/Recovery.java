@@ -22,7 +22,7 @@ import java.util.concurrent.ExecutionException;
  * have met. Needs no leader. The nodes that are not chosen set their replicas aside, join, and import what only they have. Safe for all threads.
  */
 public final class Recovery {
-    private static final String METHOD = "raft-recover";
+    static final String METHOD = "raft-recover";
     /** Copying the state into a new epoch takes its time. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
 

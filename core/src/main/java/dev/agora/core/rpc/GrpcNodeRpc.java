@@ -1,6 +1,7 @@
 package dev.agora.core.rpc;
 
 import dev.agora.core.crypto.ClusterAuthority;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Causes;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,11 +36,13 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
 
     private final NodeId self;
     private final Function<NodeId, Optional<HostPort>> addresses;
+    private final Function<NodeId, Optional<ClusterId>> clusters;
     private final RpcDispatcher dispatcher;
     private volatile SslContext tls; // Published to the callers.
     private final Duration inactivity;
     private final Map<NodeId, RpcChannel> byNode = new ConcurrentHashMap<>();
     private final List<Consumer<NodeId>> disconnects = new CopyOnWriteArrayList<>();
+    private final Set<String> acrossClusters = ConcurrentHashMap.newKeySet();
     private final DeathCheck deaths;
     private volatile boolean closed;
 
@@ -45,16 +50,19 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
      * A caller in the name of {@code self}.
      *
      * @param addresses says where a member listens, empty when unknown
+     * @param clusters says which cluster a member is of, {@code self} included; empty when unknown
      * @param inactivity time after which an unused connection is closed; at least a second
      */
     public GrpcNodeRpc(
             NodeId self,
             TlsMaterial tls,
             Function<NodeId, Optional<HostPort>> addresses,
+            Function<NodeId, Optional<ClusterId>> clusters,
             RpcDispatcher dispatcher,
             Duration inactivity) {
         this.self = self;
         this.addresses = addresses;
+        this.clusters = clusters;
         this.dispatcher = dispatcher;
         this.deaths = new DeathCheck(addresses);
         this.inactivity = inactivity;
@@ -123,7 +131,20 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
             return CompletableFuture.failedFuture(
                     new RpcException(RpcException.Kind.NOT_SENT, "node " + node + " is not a known member", null));
         }
-        return channel(node, address.get()).call(method, request, timeout);
+        Optional<ClusterId> own = acrossClusters.contains(method) ? Optional.empty() : clusters.apply(self);
+        return channel(node, address.get()).call(method, request, timeout, own.or(() -> clusters.apply(node)));
+    }
+
+    /** Lets these methods reach a node that gossip shows in another cluster. All others stay in the caller's own. */
+    public void allowAcrossClusters(String... methods) {
+        acrossClusters.addAll(List.of(methods));
+    }
+
+    /** Whether a call that has come may be meant for this node: not when it is for the node with this id in another cluster. */
+    public boolean isMeant(Metadata headers) {
+        String meant = headers.get(RpcMethods.CLUSTER);
+        return meant == null
+                || clusters.apply(self).map(own -> own.toString().equals(meant)).orElse(true);
     }
 
     private Optional<RpcException> check(String method, byte[] request) {

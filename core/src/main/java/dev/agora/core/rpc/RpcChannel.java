@@ -1,7 +1,10 @@
 package dev.agora.core.rpc;
 
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.Hosts;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +17,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.MetadataUtils;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 
@@ -64,7 +68,8 @@ final class RpcChannel {
         return address;
     }
 
-    CompletableFuture<byte[]> call(String method, byte[] request, Duration timeout) {
+    /** A node of another cluster than {@code cluster} refuses the call. */
+    CompletableFuture<byte[]> call(String method, byte[] request, Duration timeout, Optional<ClusterId> cluster) {
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
             channel.resetConnectBackoff();
         }
@@ -72,7 +77,10 @@ final class RpcChannel {
         CallOptions options = CallOptions.DEFAULT
                 .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .withStreamTracerFactory(new SentWatch(sent));
-        var call = channel.newCall(RpcMethods.descriptor(method), options);
+        Metadata headers = new Metadata();
+        cluster.ifPresent(meant -> headers.put(RpcMethods.CLUSTER, meant.toString()));
+        var call = MetadataUtils.newAttachHeadersInterceptor(headers)
+                .interceptCall(RpcMethods.descriptor(method), options, channel);
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         ClientCalls.asyncUnaryCall(call, request, new StreamObserver<byte[]>() {
             @Override
@@ -83,7 +91,11 @@ final class RpcChannel {
 
             @Override
             public void onError(Throwable failure) {
-                silent = isSilence(Status.fromThrowable(failure).getCode());
+                Status.Code code = Status.fromThrowable(failure).getCode();
+                silent = isSilence(code);
+                if (code == Status.Code.FAILED_PRECONDITION && !Hosts.isNumber(address.host())) {
+                    channel.enterIdle(); // A connection that works is kept, so the name would never be looked up again.
+                }
                 answer.completeExceptionally(translate(method, timeout, failure, sent.get()));
             }
 
@@ -108,7 +120,7 @@ final class RpcChannel {
         String words = "'" + method + "' on " + address + ": " + status.getDescription();
         return switch (status.getCode()) {
             case ABORTED -> new RpcException(RpcException.Kind.FAILED, words, failure);
-            case UNIMPLEMENTED, RESOURCE_EXHAUSTED, UNAUTHENTICATED ->
+            case UNIMPLEMENTED, RESOURCE_EXHAUSTED, UNAUTHENTICATED, FAILED_PRECONDITION ->
                 new RpcException(RpcException.Kind.NOT_SENT, words, failure);
             case DEADLINE_EXCEEDED ->
                 new RpcException(
@@ -133,7 +145,9 @@ final class RpcChannel {
     }
 
     private static boolean isSilence(Status.Code code) {
-        return code == Status.Code.DEADLINE_EXCEEDED || code == Status.Code.UNAVAILABLE;
+        return code == Status.Code.DEADLINE_EXCEEDED
+                || code == Status.Code.UNAVAILABLE
+                || code == Status.Code.FAILED_PRECONDITION;
     }
 
     /** Whether the last call that ended brought no answer. */

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import org.apache.ratis.thirdparty.io.grpc.Drainable;
 import org.apache.ratis.thirdparty.io.grpc.KnownLength;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
 /** Describes our methods to gRPC, for caller and server: one request and one answer, both plain bytes. Stateless. */
@@ -21,6 +22,9 @@ public final class RpcMethods {
 
     /** A connection is closed when its other end owes a sign of life for so long. */
     public static final Duration SILENCE_LIMIT = Duration.ofSeconds(14);
+
+    /** The cluster that a call is meant for. A certificate names a node and a key, and another cluster may have both (ADR 148). */
+    static final Metadata.Key<String> CLUSTER = Metadata.Key.of("agora-cluster", Metadata.ASCII_STRING_MARSHALLER);
 
     private RpcMethods() {}
 

@@ -21,4 +21,9 @@ public final class Hosts {
             return List.of();
         }
     }
+
+    /** Whether a host is an address, and no name. Asks no DNS. */
+    public static boolean isNumber(String host) {
+        return host.matches("[0-9.]+|.*:.*");
+    }
 }

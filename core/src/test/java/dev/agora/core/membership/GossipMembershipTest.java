@@ -8,6 +8,7 @@ import dev.agora.core.gossip.LocalNode;
 import dev.agora.core.gossip.TestSealer;
 import dev.agora.core.gossip.engine.GossipConfig;
 import dev.agora.core.model.BootId;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
@@ -174,6 +175,7 @@ class GossipMembershipTest {
     @Test
     void keepsTheIdOfAMemberAgainstANodeThatServedAlone() {
         GossipMembership member = start(1, KEY, List.of());
+        member.describe(said -> said.withCluster(new ClusterId(1, 2)));
         start(2, KEY, seedOf(member));
         await().atMost(LIMIT).until(member::isEstablished);
 

@@ -117,7 +117,13 @@ class AuthorityChangeIT {
     }
 
     private static GrpcNodeRpc caller(KeyRing ring, HostPort address) {
-        return new GrpcNodeRpc(STRANGER, issue(ring, STRANGER), _ -> Optional.of(address), new RpcDispatcher(), LONG);
+        return new GrpcNodeRpc(
+                STRANGER,
+                issue(ring, STRANGER),
+                _ -> Optional.of(address),
+                _ -> Optional.empty(),
+                new RpcDispatcher(),
+                LONG);
     }
 
     private static void renew(TestCluster cluster, KeyRing ring) {

@@ -53,7 +53,12 @@ class NodeRpcIT {
     private static GrpcNodeRpc caller(String secret, HostPort server, Duration inactivity) {
         ClusterAuthority authority = new ClusterAuthority(KeyRing.of(TestKeys.named(secret)), RandomSource.secure());
         return new GrpcNodeRpc(
-                SEVEN, authority.issue(SEVEN, List.of()), node -> Optional.of(server), new RpcDispatcher(), inactivity);
+                SEVEN,
+                authority.issue(SEVEN, List.of()),
+                node -> Optional.of(server),
+                _ -> Optional.empty(),
+                new RpcDispatcher(),
+                inactivity);
     }
 
     private static RpcException.Kind failure(NodeRpc rpc, NodeId node, String method, Duration timeout) {

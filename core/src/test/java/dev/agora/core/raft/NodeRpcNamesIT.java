@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.GrpcNodeRpc;
@@ -25,6 +26,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,12 +44,13 @@ class NodeRpcNamesIT {
     private Path home = Path.of("");
 
     private TestCluster cluster = new TestCluster(home, 1000);
+    private RaftNode server;
     private int port;
 
     @BeforeEach
     void serve() throws IOException {
         cluster = new TestCluster(home, 1000);
-        RaftNode server = cluster.start(1, "n1", List.of()).node();
+        server = cluster.start(1, "n1", List.of()).node();
         server.rpc().serve("echo", (caller, request) -> request);
         port = server.address("127.0.0.1").port();
     }
@@ -56,12 +61,17 @@ class NodeRpcNamesIT {
     }
 
     private static GrpcNodeRpc caller(HostPort server) {
+        return caller(server, Optional::empty);
+    }
+
+    private static GrpcNodeRpc caller(HostPort server, Supplier<Optional<ClusterId>> meant) {
         ClusterAuthority authority =
                 new ClusterAuthority(KeyRing.of(TestKeys.named("a key of the raft tests")), RandomSource.secure());
         return new GrpcNodeRpc(
                 SEVEN,
                 authority.issue(SEVEN, List.of()),
                 node -> Optional.of(server),
+                _ -> meant.get(),
                 new RpcDispatcher(),
                 Duration.ofMinutes(5));
     }
@@ -131,6 +141,29 @@ class NodeRpcNamesIT {
                     .until(() -> call(rpc)
                             .handle((bytes, failure) -> failure == null)
                             .join());
+        }
+    }
+
+    @Test
+    void looksANameUpAgainThatLedToTheSameIdInAnotherCluster() {
+        AtomicInteger lookups = new AtomicInteger();
+        SteeredNames.steer("reused.node.test", () -> {
+            lookups.incrementAndGet();
+            return InetAddress.getByName("127.0.0.1");
+        });
+        AtomicReference<Optional<ClusterId>> meant = new AtomicReference<>(Optional.of(new ClusterId(1, 2)));
+        try (GrpcNodeRpc rpc = caller(new HostPort("reused.node.test", port), meant::get)) {
+            await().atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofMillis(500))
+                    .until(() -> call(rpc)
+                                    .handle((_, failure) -> String.valueOf(failure))
+                                    .join()
+                                    .contains("another cluster")
+                            && lookups.get() > 1);
+
+            meant.set(server.status().cluster());
+
+            assertThat(call(rpc)).succeedsWithin(LONG);
         }
     }
 

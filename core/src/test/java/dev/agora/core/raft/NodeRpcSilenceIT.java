@@ -65,7 +65,12 @@ class NodeRpcSilenceIT {
         HostPort address = new HostPort("127.0.0.1", entrance.getLocalPort());
         material = authority.issue(SEVEN, List.of());
         rpc = new GrpcNodeRpc(
-                SEVEN, material, node -> Optional.of(address), new RpcDispatcher(), Duration.ofMinutes(5));
+                SEVEN,
+                material,
+                node -> Optional.of(address),
+                _ -> Optional.empty(),
+                new RpcDispatcher(),
+                Duration.ofMinutes(5));
         assertThat(echo(LONG)).succeedsWithin(LONG);
     }
 

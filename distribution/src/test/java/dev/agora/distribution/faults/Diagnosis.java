@@ -30,6 +30,7 @@ record Diagnosis(String words, boolean showsAtStart) {
             case "disk-stalled-follower", "disk-stalled-leader" -> atOnce("^(flush|disk):");
             case "clock-jump" -> atOnce("set NTP");
             case "broker-killed" -> atOnce("^coordinator: the coordinator Nats is");
+            case "twin-cluster" -> atStart("^namesake:");
             case "wrong-key" -> atOnce("^key:");
             case "jar-missing" -> atStart("put its jar there");
             case "disk-wiped" -> atStart("^data:.*was empty");

@@ -86,6 +86,7 @@ final class Faults {
             new TaskHolderFrozen(),
             new NodeExpelled(),
             new WrongKey(),
+            new TwinCluster(),
             new BrokerKilled(),
             new JarMissing(),
             new Mixed("mixed", 3, List.of()),

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 enum Claim {
     /** It has only just started. */
     NONE(0),
-    /** It has served clients, as a lone node does. */
+    /** It has served clients, as a lone node does; or others know it, and it has no cluster yet. */
     SERVING(2),
     /** Another node has it in its view. */
     KNOWN(1);

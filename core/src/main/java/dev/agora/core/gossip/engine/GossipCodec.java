@@ -31,7 +31,8 @@ public final class GossipCodec {
 
     /** The bytes of a packet. */
     public static byte[] encode(Packet packet) {
-        GossipPacket.Builder builder = body(packet.message()).setVersion(VERSION);
+        GossipPacket.Builder builder =
+                body(packet.message()).setVersion(VERSION).setCluster(packet.cluster());
         for (PeerFact fact : packet.facts()) {
             builder.addFacts(record(fact));
         }
@@ -49,7 +50,7 @@ public final class GossipCodec {
             for (FactRecord fact : packet.getFactsList()) {
                 MemberState.ofNumber(fact.getStatus()).ifPresent(status -> facts.add(fact(fact, status)));
             }
-            return message(packet).map(message -> new Packet(message, facts));
+            return message(packet).map(message -> new Packet(message, facts, packet.getCluster()));
         } catch (InvalidProtocolBufferException | IllegalArgumentException malformed) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@ package dev.agora.core.gossip.engine;
 import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /**
  * Times and bounds of the protocol.
@@ -14,6 +15,7 @@ import java.util.function.Predicate;
  * @param phiSuspect phi at which a silence is suspicious
  * @param phiConvict phi at which the silence of a suspected member convicts it
  * @param isFrontEnd tells from what a node says of itself whether it is a front end; the presets take no node for one
+ * @param clusterOf gives from the same the tag of the node's cluster, or 0 while it has none; the presets take all nodes for one cluster
  */
 public record GossipConfig(
         Duration heartbeat,
@@ -22,7 +24,8 @@ public record GossipConfig(
         Duration deadProbeLimit,
         double phiSuspect,
         double phiConvict,
-        Predicate<ByteString> isFrontEnd) {
+        Predicate<ByteString> isFrontEnd,
+        ToIntFunction<ByteString> clusterOf) {
     /** Largest sealed datagram. */
     public static final int MTU_BYTES = 1400;
 
@@ -57,28 +60,51 @@ public record GossipConfig(
 
     /** The same with another heartbeat. */
     public GossipConfig withHeartbeat(Duration period) {
-        return new GossipConfig(period, helpers, packetBytes, deadProbeLimit, phiSuspect, phiConvict, isFrontEnd);
+        return new GossipConfig(
+                period, helpers, packetBytes, deadProbeLimit, phiSuspect, phiConvict, isFrontEnd, clusterOf);
     }
 
     /** The same for a seal that adds {@code overheadBytes}. */
     public GossipConfig withSealOverhead(int overheadBytes) {
         return new GossipConfig(
-                heartbeat, helpers, MTU_BYTES - overheadBytes, deadProbeLimit, phiSuspect, phiConvict, isFrontEnd);
+                heartbeat,
+                helpers,
+                MTU_BYTES - overheadBytes,
+                deadProbeLimit,
+                phiSuspect,
+                phiConvict,
+                isFrontEnd,
+                clusterOf);
     }
 
     /** The same with other levels of doubt. */
     public GossipConfig withPhi(double suspect, double convict) {
-        return new GossipConfig(heartbeat, helpers, packetBytes, deadProbeLimit, suspect, convict, isFrontEnd);
+        return new GossipConfig(
+                heartbeat, helpers, packetBytes, deadProbeLimit, suspect, convict, isFrontEnd, clusterOf);
     }
 
     /** The same with a way to tell front ends from replicas. */
     public GossipConfig withFrontEnds(Predicate<ByteString> test) {
-        return new GossipConfig(heartbeat, helpers, packetBytes, deadProbeLimit, phiSuspect, phiConvict, test);
+        return new GossipConfig(
+                heartbeat, helpers, packetBytes, deadProbeLimit, phiSuspect, phiConvict, test, clusterOf);
+    }
+
+    /** The same with a way to tell clusters apart. */
+    public GossipConfig withClusters(ToIntFunction<ByteString> tag) {
+        return new GossipConfig(
+                heartbeat, helpers, packetBytes, deadProbeLimit, phiSuspect, phiConvict, isFrontEnd, tag);
     }
 
     private static GossipConfig of(Duration heartbeat, Duration deadProbeLimit) {
         return new GossipConfig(
-                heartbeat, 3, MTU_BYTES - SEAL_ALLOWANCE_BYTES, deadProbeLimit, PHI_SUSPECT, PHI_CONVICT, _ -> false);
+                heartbeat,
+                3,
+                MTU_BYTES - SEAL_ALLOWANCE_BYTES,
+                deadProbeLimit,
+                PHI_SUSPECT,
+                PHI_CONVICT,
+                _ -> false,
+                _ -> 1);
     }
 
     /** How often the driver gives a {@link GossipEvent.Tick} while a peer is in doubt. */

@@ -9,6 +9,7 @@ import dev.agora.core.runtime.RandomSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -36,6 +37,7 @@ public final class GossipEngine {
     private final Strangers strangers;
     private final Prober prober;
     private final NodeClash clash;
+    private final OtherClusters otherClusters;
     private final Refutation refutation;
     private final Reconciliation reconciliation;
     private final HostPort advertised;
@@ -79,7 +81,8 @@ public final class GossipEngine {
         this.strangers = new Strangers(random);
         Prober.Parts parts = new Prober.Parts(config, self, table, watches, health, rumours, random, outbox);
         this.prober = new Prober(parts);
-        this.clash = new NodeClash(parts);
+        this.clash = new NodeClash(parts, nowNanos);
+        this.otherClusters = new OtherClusters(parts, prober, strangers);
         this.refutation = new Refutation(parts);
         this.reconciliation = new Reconciliation(parts);
         this.advertised = advertised;
@@ -96,7 +99,8 @@ public final class GossipEngine {
             noticePause(nowNanos);
             switch (event) {
                 case GossipEvent.Tick tick -> tick(nowNanos);
-                case GossipEvent.Received received -> received(received, nowNanos);
+                case GossipEvent.Received came ->
+                    otherClusters.screen(came, nowNanos).ifPresent(rest -> received(rest, nowNanos));
                 case GossipEvent.SeedsResolved seeds -> contactSeeds(seeds.addresses(), nowNanos);
                 case GossipEvent.Describe describe -> describe(describe.bytes());
                 case GossipEvent.SuspectHint hint ->
@@ -148,6 +152,11 @@ public final class GossipEngine {
     /** How silent each peer is that this node watches: its neighbours on the ring and those that missed a probe. */
     public Map<BootId, Silence> silences(long nowNanos) {
         return watches.all(nowNanos);
+    }
+
+    /** Where a node of another cluster has lately refused this one, because that cluster has a live node with this id. */
+    public Optional<HostPort> twinCluster(long nowNanos) {
+        return otherClusters.refuser(nowNanos);
     }
 
     /** How many other nodes are alive or suspected. */
@@ -250,6 +259,7 @@ public final class GossipEngine {
     private void describe(ByteString bytes) {
         if (!bytes.equals(self.fact().description().bytes())) {
             self.describe(bytes);
+            otherClusters.noteOwn();
             rumours.spread(self.fact(), true, table.size());
             outbox.report(new PeerChange.SelfChanged(self.fact(), "described itself"));
         }
@@ -301,6 +311,7 @@ public final class GossipEngine {
     private void pinged(GossipEvent.Received datagram, GossipMessage.Ping ping, boolean proven, long nowNanos) {
         if (proven) {
             if (!isClone(datagram)) {
+                clash.notePing(nowNanos);
                 mergeFacts(datagram, nowNanos);
             }
             List<PeerFact> facts = isClone(datagram) || ended ? List.of() : prober.piggyback(List.of());
@@ -319,7 +330,7 @@ public final class GossipEngine {
         boolean knowsYou = table.find(datagram.origin())
                 .filter(peer -> peer.start().boot().equals(datagram.boot()))
                 .isPresent();
-        return new GossipMessage.Ack(nonce, challenge, knowsYou, self.claim());
+        return new GossipMessage.Ack(nonce, challenge, knowsYou, self.shownClaim());
     }
 
     private void acknowledged(GossipEvent.Received datagram, GossipMessage.Ack ack, boolean proven, long nowNanos) {
@@ -335,7 +346,7 @@ public final class GossipEngine {
         if (ack.challenge() != 0) {
             outbox.send(
                     datagram.from(),
-                    new GossipMessage.Echo(ack.challenge(), self.claim()),
+                    new GossipMessage.Echo(ack.challenge(), self.shownClaim()),
                     isClone(datagram) ? List.of() : List.of(self.fact()));
         }
         if (isClone(datagram)) {
@@ -425,7 +436,7 @@ public final class GossipEngine {
     private void toldOfSelf(PeerFact fact, NodeId teller, HostPort from, long nowNanos) {
         PeerFact own = self.fact();
         if (!fact.start().boot().equals(own.start().boot())) {
-            clash.told(fact, prober, nowNanos);
+            ended = !clash.told(fact, prober, nowNanos);
             if (!isEstablished() && self.fact().start().epoch() > own.start().epoch()) {
                 // The start waits until a peer confirms the new epoch, and the next probe may be a heartbeat away.
                 prober.contact(from, List.of(self.fact()), nowNanos);

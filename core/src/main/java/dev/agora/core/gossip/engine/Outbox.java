@@ -9,9 +9,15 @@ final class Outbox {
     private final List<Effects.Send> sends = new ArrayList<>();
     private final List<PeerChange> changes = new ArrayList<>();
     private boolean resolveSeeds;
+    private int cluster;
+
+    /** Gives all later packets this tag. */
+    void tag(int own) {
+        cluster = own;
+    }
 
     void send(HostPort to, GossipMessage message, List<PeerFact> facts) {
-        sends.add(new Effects.Send(to, new Packet(message, facts)));
+        sends.add(new Effects.Send(to, new Packet(message, facts, cluster)));
     }
 
     /** Sends facts, and asks for none in return. */

@@ -128,6 +128,11 @@ final class Prober {
         return Optional.of(sent);
     }
 
+    /** Whether a nonce is that of a ping from which no answer is owed. */
+    boolean isContact(long nonce) {
+        return outgoing.get(nonce) instanceof Outgoing.Contact;
+    }
+
     /** A helper found the target alive. */
     void relayed(long nonce, long nowNanos) {
         Outgoing relayed = outgoing.get(nonce);

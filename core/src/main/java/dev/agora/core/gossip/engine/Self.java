@@ -9,6 +9,7 @@ import dev.agora.core.model.NodeId;
 final class Self {
     private PeerFact fact;
     private Claim claim = Claim.NONE;
+    private boolean hasCluster;
 
     Self(PeerStart start, HostPort advertised, ByteString description) {
         this.fact = new PeerFact(start, advertised, 0, MemberState.ALIVE, 0, new Description(1, description));
@@ -24,6 +25,15 @@ final class Self {
 
     Claim claim() {
         return claim;
+    }
+
+    /** The claim that counts against a namesake. Empty nodes know each other too, and must not oust a member of a cluster. */
+    Claim shownClaim() {
+        return claim == Claim.KNOWN && !hasCluster ? Claim.SERVING : claim;
+    }
+
+    void noteCluster(boolean isThere) {
+        hasCluster = isThere;
     }
 
     /** A claim never gets worse. */

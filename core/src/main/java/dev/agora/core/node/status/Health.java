@@ -112,7 +112,9 @@ public record Health(Signs signs, List<Warning> warnings, WallClock clock) imple
                 new Warning("search", List.of(mail.search()::trouble)),
                 new Warning("smarthost", List.of(mail.outgoing()::trouble)),
                 new Warning("clock", List.of(replication.clock()::trouble)),
-                new Warning("namesake", List.of(() -> joined(List.of(raft.otherCluster())))));
+                new Warning(
+                        "namesake",
+                        List.of(() -> joined(List.of(raft.otherCluster())), replication.membership()::twinCluster)));
         return new Health(signs, warnings, replication.clock());
     }
 
@@ -236,9 +238,10 @@ public record Health(Signs signs, List<Warning> warnings, WallClock clock) imple
         List<String> places = signs.otherKeys.get();
         return places.isEmpty()
                 ? Optional.empty()
-                : Optional.of("another cluster key is used by the node at "
-                        + String.join(" and the one at ", places)
-                        + ", or one that was removed, so it is kept out: if it belongs here, give it the key in use as cluster.key;"
-                        + " if not, correct cluster.seed-nodes here or there");
+                : Optional.of(
+                        "another cluster key is used by the node at "
+                                + String.join(" and the one at ", places)
+                                + ", or one that was removed, so it is kept out: if it belongs here, give it the key in use as cluster.key;"
+                                + " if not, correct cluster.seed-nodes here or there. If either node has the address of a member that is gone for good, take that member out by 'agora cluster remove'");
     }
 }

@@ -2,6 +2,7 @@ package dev.agora.core.raft.peer;
 
 import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.rpc.RpcMethods;
@@ -12,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -37,17 +37,22 @@ public final class RpcPort implements GrpcServices.Customizer {
     private static final Executor RAFT_CALLS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("raft-call-", 0).factory());
 
+    private static final Status NAMELESS =
+            Status.UNAUTHENTICATED.withDescription("the caller's certificate names no node");
+    private static final Status OTHER_CLUSTER = Status.FAILED_PRECONDITION.withDescription(
+            "the node at this address has that id and the key, but is of another cluster");
+
     private final RpcDispatcher dispatcher;
-    private final Consumer<NodeId> onDisconnect;
+    private final GrpcNodeRpc rpc;
     private final PeerGuard guard;
     private final PeerTls tls;
 
-    /** Hands calls to {@code dispatcher}, and tells {@code onDisconnect} of each node whose connection ends. */
-    public RpcPort(RpcDispatcher dispatcher, Consumer<NodeId> onDisconnect, RaftPeerId self, PeerTls tls) {
+    /** Hands calls to {@code dispatcher}, and tells {@code rpc} of each node whose connection ends. */
+    public RpcPort(RpcDispatcher dispatcher, GrpcNodeRpc rpc, RaftPeerId self, PeerTls tls) {
         this.tls = tls;
         this.dispatcher = dispatcher;
         this.guard = new PeerGuard(self);
-        this.onDisconnect = onDisconnect;
+        this.rpc = rpc;
     }
 
     @Override
@@ -107,10 +112,8 @@ public final class RpcPort implements GrpcServices.Customizer {
         @Override
         public ServerCall.Listener<byte[]> startCall(ServerCall<byte[], byte[]> call, Metadata headers) {
             Optional<NodeId> caller = peer(call.getAttributes());
-            if (caller.isEmpty()) {
-                call.close(
-                        Status.UNAUTHENTICATED.withDescription("the caller's certificate names no node"),
-                        new Metadata());
+            if (caller.isEmpty() || !rpc.isMeant(headers)) {
+                call.close(caller.isEmpty() ? NAMELESS : OTHER_CLUSTER, new Metadata());
                 return new ServerCall.Listener<>() {};
             }
             call.request(2);
@@ -184,7 +187,7 @@ public final class RpcPort implements GrpcServices.Customizer {
         @Override
         public void transportTerminated(@Nullable Attributes attributes) {
             if (attributes != null) {
-                peer(attributes).ifPresent(onDisconnect);
+                peer(attributes).ifPresent(rpc::disconnected);
             }
         }
     }

@@ -41,7 +41,7 @@ class GossipCodecTest {
     @ParameterizedTest
     @MethodSource("messages")
     void readsWhatItWrote(GossipMessage message) {
-        Packet packet = new Packet(message, List.of(FACT));
+        Packet packet = new Packet(message, List.of(FACT), -7);
 
         assertThat(GossipCodec.decode(GossipCodec.encode(packet))).contains(packet);
     }
@@ -49,7 +49,7 @@ class GossipCodecTest {
     @ParameterizedTest
     @MethodSource("messages")
     void neverThrowsOnTruncationOrBitFlips(GossipMessage message) {
-        byte[] bytes = GossipCodec.encode(new Packet(message, List.of(FACT)));
+        byte[] bytes = GossipCodec.encode(new Packet(message, List.of(FACT), -7));
 
         for (int length = 0; length < bytes.length; length++) {
             assertThat(GossipCodec.decode(Arrays.copyOf(bytes, length))).isNotNull();
@@ -70,7 +70,7 @@ class GossipCodecTest {
 
     @Test
     void keepsTheWireFormOfVersionOne() {
-        byte[] bytes = GossipCodec.encode(new Packet(new GossipMessage.Nack(0x0102030405060708L), List.of(FACT)));
+        byte[] bytes = GossipCodec.encode(new Packet(new GossipMessage.Nack(0x0102030405060708L), List.of(FACT), 0));
 
         assertThat(HexFormat.of().formatHex(bytes))
                 .isEqualTo(

@@ -267,8 +267,9 @@ class GossipEngineSimTest {
 
     @Test
     void answerToAStrangerIsNotLargerThanItsPing() {
-        int ping = GossipCodec.encode(new Packet(new GossipMessage.Ping(-1), List.of())).length;
-        int ack = GossipCodec.encode(new Packet(new GossipMessage.Ack(-1, -1, true, Claim.KNOWN), List.of())).length;
+        int ping = GossipCodec.encode(new Packet(new GossipMessage.Ping(-1), List.of(), 0)).length;
+        int ack =
+                GossipCodec.encode(new Packet(new GossipMessage.Ack(-1, -1, true, Claim.KNOWN), List.of(), -1)).length;
 
         assertThat(ack).isLessThanOrEqualTo(ping);
     }
