@@ -55,8 +55,16 @@ final class TableOptions implements AutoCloseable {
     /** Flushes of messages that may wait for a long compaction of their table. RocksDB would hold all writes up at 20. */
     private static final int MOST_WAITING_FILES = 1000;
 
-    /** The applying thread scans an account's rows of these tables, and steps over each deleted one until a compaction drops it. A user could pile up millions. */
-    private static final Set<Table> OFTEN_DELETED = Set.of(Table.METADATA, Table.OBJECTS);
+    /** The applying thread scans these tables, and steps over each deleted row until a compaction drops it. A user could pile up millions. */
+    private static final Set<Table> OFTEN_DELETED = Set.of(
+            Table.META,
+            Table.METADATA,
+            Table.OBJECTS,
+            Table.SUBSCRIPTIONS,
+            Table.MAILBOXES,
+            Table.MAILBOX_NAMES,
+            Table.DUE,
+            Table.UPLOADS);
 
     /** A scan that steps over many deleted rows in memory has them flushed, and a file with many is compacted at once. RocksDB's Java classes lack these options. */
     private static final Map<String, String> DROPS_DELETED = Map.of(

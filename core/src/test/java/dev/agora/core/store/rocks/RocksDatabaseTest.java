@@ -139,7 +139,8 @@ class RocksDatabaseTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"METADATA", "OBJECTS"})
+    @EnumSource(
+            names = {"META", "METADATA", "OBJECTS", "SUBSCRIPTIONS", "MAILBOXES", "MAILBOX_NAMES", "DUE", "UPLOADS"})
     void dropsDeletedRowsThatAScanHasSteppedOver(Table table, @TempDir Path folder) {
         RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
         try {
