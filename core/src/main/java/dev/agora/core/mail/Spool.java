@@ -206,6 +206,13 @@ public final class Spool implements AutoCloseable {
         return HeaderBlock.of(MessageBytes.of(flushed == 0 ? Arrays.copyOf(buffer, used) : firstPiece()));
     }
 
+    /** Whether the header has a field, or cannot be read again. */
+    public boolean mayHaveField(String name) {
+        byte[] first = flushed == 0 ? Arrays.copyOf(buffer, used) : firstPiece();
+        boolean isLost = first.length <= HEAD_BYTES && flushed > HEAD_BYTES;
+        return isLost || HeaderBlock.of(MessageBytes.of(first)).value(name).isPresent();
+    }
+
     private byte[] firstPiece() {
         if (head.length > HEAD_BYTES || file == null) {
             return head;

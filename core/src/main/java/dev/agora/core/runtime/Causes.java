@@ -44,4 +44,10 @@ public final class Causes {
             default -> said;
         };
     }
+
+    /** Whether the system lacked descriptors or memory. That says nothing about the file or the port, and may pass. */
+    public static boolean isShortage(Throwable failure) {
+        String said = String.valueOf(root(failure).getMessage());
+        return said.contains("Too many open files") || said.contains("Cannot allocate memory");
+    }
 }

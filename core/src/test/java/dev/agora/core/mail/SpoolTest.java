@@ -125,6 +125,18 @@ class SpoolTest {
     }
 
     @Test
+    void deniesNoFieldOfAHeaderThatCannotBeReadAgain() throws IOException {
+        try (Spool spool = new Spool(() -> directory.resolve("file"))) {
+            spool.write(ByteBuffer.allocate(100_000), 100_000);
+            assertThat(spool.mayHaveField("X-TUID")).isFalse();
+
+            Files.delete(directory.resolve("file"));
+
+            assertThat(spool.mayHaveField("X-TUID")).isTrue();
+        }
+    }
+
+    @Test
     void passesItsFailureOnToACopy() {
         try (Spool source = new Spool(() -> directory.resolve("absent").resolve("file"));
                 Spool target = new Spool(() -> directory.resolve("copy"))) {

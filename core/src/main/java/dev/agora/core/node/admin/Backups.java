@@ -123,6 +123,7 @@ final class Backups {
         requireDispensable(arguments.path("former"), cluster, parts.store.history());
         begin();
         try {
+            DurableFiles.deleteTree(scratch); // What made the last run fail may have kept it from tidying up too.
             Files.createDirectories(scratch);
             // What is named at the moment of the copy was named before it, or is named behind it.
             link(false);
@@ -200,9 +201,9 @@ final class Backups {
         }
     }
 
-    private void end() throws IOException {
+    private void end() {
         try {
-            DurableFiles.deleteTree(scratch);
+            remove(scratch);
         } finally {
             isBusy.set(false);
         }

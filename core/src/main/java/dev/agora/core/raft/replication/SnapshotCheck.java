@@ -1,5 +1,6 @@
 package dev.agora.core.raft.replication;
 
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,8 @@ public final class SnapshotCheck {
     /** A check that took long is trusted for so many times as long. Else a follower that never has room would keep the leader's disk busy. */
     private static final int TRUST_FACTOR = 20;
 
+    private static final Duration SHORTAGE_PAUSE = Duration.ofSeconds(10);
+
     private final CheckedFunction<Path, Optional<String>, IOException> damageOf;
     private final Ticker ticker;
     private final Duration patience;
@@ -49,14 +52,14 @@ public final class SnapshotCheck {
     /** One reading of a snapshot. */
     private record Check(TermIndex snapshot, CompletableFuture<Verdict> verdict) {}
 
-    /** What a reading found, and until when that is trusted. */
-    private record Verdict(boolean isDamaged, long untilNanos) {}
+    /** What a reading found, and until when that is trusted. A snapshot that could not be opened is neither sound nor damaged. */
+    private record Verdict(boolean isSound, boolean isDamaged, long untilNanos) {}
 
     /** Whether the snapshot may be sent; false, after the patience, when it is damaged or still being read. */
     boolean awaitSound(SnapshotInfo snapshot) {
         CompletableFuture<Boolean> isSound = new CompletableFuture<>();
         var _ = check(snapshot).thenAccept(verdict -> {
-            if (!verdict.isDamaged) {
+            if (verdict.isSound) {
                 isSound.complete(true);
             }
         });
@@ -88,26 +91,31 @@ public final class SnapshotCheck {
 
     private Verdict read(SnapshotInfo snapshot) {
         long begun = ticker.nanos();
-        Optional<String> damage = damage(snapshot.getFiles());
+        Optional<String> damage;
+        try {
+            damage = damage(snapshot.getFiles());
+        } catch (IOException | RuntimeException unreadable) {
+            if (Causes.isShortage(unreadable)) {
+                log.warn("snapshot {} is checked again: {}", snapshot.getTermIndex(), Causes.words(unreadable));
+                return new Verdict(false, false, ticker.nanos() + SHORTAGE_PAUSE.toNanos());
+            }
+            damage = Optional.of(unreadable.toString());
+        }
         damage.ifPresent(reason -> log.warn(
                 "snapshot {} is not sent; unless a newer one has just replaced it, look at this disk: {}",
                 snapshot.getTermIndex(),
                 reason));
         long now = ticker.nanos();
-        return new Verdict(damage.isPresent(), now + Math.max(TRUST.toNanos(), TRUST_FACTOR * (now - begun)));
+        return new Verdict(
+                damage.isEmpty(), damage.isPresent(), now + Math.max(TRUST.toNanos(), TRUST_FACTOR * (now - begun)));
     }
 
-    private Optional<String> damage(List<FileInfo> files) {
+    private Optional<String> damage(List<FileInfo> files) throws IOException {
         for (FileInfo file : files) {
             if (Files.notExists(file.getPath()) || file.getPath().toFile().length() != file.getFileSize()) {
                 return Optional.of(file.getPath() + " is absent or has another size");
             }
         }
-        try {
-            return damageOf.apply(
-                    Objects.requireNonNull(files.getFirst().getPath().getParent()));
-        } catch (IOException | RuntimeException unreadable) {
-            return Optional.of(unreadable.toString());
-        }
+        return damageOf.apply(Objects.requireNonNull(files.getFirst().getPath().getParent()));
     }
 }

@@ -227,15 +227,18 @@ public final class BlobFiles {
         } catch (ClosedByInterruptException ended) {
             return true; // Not known to be sound, and no fault of the disk.
         } catch (IOException unreadable) {
-            requireOpenings();
+            requireOpenings(unreadable);
             log.warn("blob file {} cannot be read, and is taken for damaged: {}", path(blob), unreadable.toString());
             return true;
         }
     }
 
     /** A process that can open nothing learns nothing about a file. */
-    private void requireOpenings() {
+    private void requireOpenings(IOException failure) {
         try {
+            if (Causes.isShortage(failure)) {
+                throw failure; // The next opening may succeed.
+            }
             FileChannel.open(root).close();
         } catch (IOException refused) {
             throw new UncheckedIOException(

@@ -70,6 +70,9 @@ final class CheckpointList {
             }
             return Optional.empty();
         } catch (IOException | RocksDBException | StoreException failed) {
+            if (Causes.isShortage(failed)) {
+                throw new StoreException("a snapshot cannot be checked: " + Causes.words(failed), failed);
+            }
             return Optional.of(Causes.words(failed));
         }
     }

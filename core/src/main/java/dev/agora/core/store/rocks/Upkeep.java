@@ -1,5 +1,6 @@
 package dev.agora.core.store.rocks;
 
+import dev.agora.core.runtime.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -129,13 +130,16 @@ final class Upkeep implements AutoCloseable {
     /**
      * Compares the checksums of one file of the database or of a copy; false when it holds messages and one does not fit.
      *
-     * @throws RocksDBException when it is a damaged table
+     * @throws RocksDBException when it is a damaged table, or the process can open no file
      */
     boolean isSound(Path file) throws RocksDBException {
         checkIfTable(file);
         try {
             return !file.toString().endsWith(".blob") || BlobFileCheck.isSound(file, messages.getID());
         } catch (IOException unreadable) {
+            if (Causes.isShortage(unreadable)) {
+                throw new RocksDBException(Causes.words(unreadable));
+            }
             log.debug("{} cannot be read to its end: {}", file, unreadable.toString());
             return false;
         }

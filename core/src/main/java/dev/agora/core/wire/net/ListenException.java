@@ -2,6 +2,7 @@ package dev.agora.core.wire.net;
 
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.LinearText;
+import dev.agora.core.runtime.Causes;
 
 /** A listener could not be started; the message names the address and the remedy. */
 public final class ListenException extends RuntimeException {
@@ -35,6 +36,8 @@ public final class ListenException extends RuntimeException {
         } else if (lower.contains("in use")) {
             remedy = "another program listens there; stop it or set " + config.setting()
                     + " to a free port ('ss -ltnp sport = :" + address.port() + "' names it)";
+        } else if (Causes.isShortage(cause)) {
+            remedy = "raise the limit of open files, or look at what takes them";
         } else {
             remedy = "check that the address belongs to this machine and " + config.setting() + " is right";
         }

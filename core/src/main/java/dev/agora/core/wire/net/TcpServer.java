@@ -1,5 +1,6 @@
 package dev.agora.core.wire.net;
 
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Drain;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Ticker;
@@ -114,7 +115,7 @@ public class TcpServer implements AutoCloseable {
         }
     }
 
-    /** Binds every listener. @throws ListenException when a required one cannot be bound, or an address is none of this machine; nothing listens then */
+    /** Binds every listener. @throws ListenException when a required one cannot be bound, an address is none of this machine, or descriptors are short; nothing listens then */
     public void start() {
         for (ListenerConfig listener : listeners) {
             ChannelFuture future = bootstrap(listener)
@@ -130,7 +131,7 @@ public class TcpServer implements AutoCloseable {
                 continue;
             }
             ListenException failure = new ListenException(listener, causeOf(future));
-            if (listener.isRequired() || failure.isForeignAddress()) {
+            if (listener.isRequired() || failure.isForeignAddress() || Causes.isShortage(failure)) {
                 close();
                 throw failure;
             }

@@ -383,7 +383,8 @@ class BackupsIT {
         try (BackupNode node = new BackupNode(home, "source", 1, KEY)) {
             fill(node);
             node.deliver("more than the socket holds ".repeat(30_000));
-            assertThat(run("backup", "saved")).isZero();
+            Files.createDirectories(home.resolve("data/source/backup.tmp/store/left"));
+            assertThat(run("backup", "saved")).as("after a failed one").isZero();
             Files.createDirectories(home.resolve("data/source/backup.tmp/store/db-1/CURRENT"));
 
             assertThat(run("restore", "saved")).isEqualTo(ExitCode.FAILURE);

@@ -1,8 +1,10 @@
 package dev.agora.core.raft.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +41,27 @@ class SnapshotCheckTest {
 
         nanos.incrementAndGet();
         assertThat(check.awaitSound(snapshot)).isTrue();
+        assertThat(readings).hasValue(2);
+    }
+
+    @Test
+    void takesALackOfDescriptorsForNoDamage(@TempDir Path folder) throws IOException {
+        SnapshotInfo snapshot =
+                new FileListSnapshotInfo(List.of(new FileInfo(Files.createFile(folder.resolve("table")), null)), 1, 1);
+        SnapshotCheck check = new SnapshotCheck(
+                _ -> {
+                    if (readings.getAndIncrement() == 0) {
+                        throw new FileSystemException("table", null, "Too many open files");
+                    }
+                    return Optional.empty();
+                },
+                () -> nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(500)),
+                Duration.ofMillis(10));
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            assertThat(check.isDamaged(snapshot)).isFalse();
+            return check.awaitSound(snapshot);
+        });
         assertThat(readings).hasValue(2);
     }
 

@@ -53,9 +53,11 @@ public final class Octets {
         return spool == null ? this : owning(spool.bytes().orElseThrow());
     }
 
-    /** The header of the message that they are, see {@link Spool#header}. */
-    public HeaderBlock header() {
-        return spool == null ? HeaderBlock.of(MessageBytes.of(bytes)) : spool.header();
+    /** Whether the message that they are may have a header field, see {@link Spool#mayHaveField}. */
+    public boolean mayHaveField(String name) {
+        return spool == null
+                ? HeaderBlock.of(MessageBytes.of(bytes)).value(name).isPresent()
+                : spool.mayHaveField(name);
     }
 
     /** The spool they are in, or one from {@code spools} that they are put into. */

@@ -122,13 +122,7 @@ public final class Client {
 
     /** Notes whether the client may be mbsync, which gives each message that it appends this field. Other programs pass it on. */
     void recognize(ImapCommand.Append append) {
-        hasSentTuid = hasSentTuid
-                || append.messages()
-                        .getFirst()
-                        .octets()
-                        .header()
-                        .value("X-TUID")
-                        .isPresent();
+        hasSentTuid = hasSentTuid || append.messages().getFirst().octets().mayHaveField("X-TUID");
     }
 
     /** Refuses a command for now. After a NO, mbsync would never send that message again, and still delete the one it was moved from (ADR 109). */
