@@ -6,6 +6,7 @@ import dev.agora.core.runtime.DurableFiles;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -16,6 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -47,6 +49,8 @@ public final class BackupWriter implements AutoCloseable {
     /** The new list, in this run's folder. Where machines do not share their locks, a second run removes it before anything else, so that this one cannot commit. */
     private final Path claim;
 
+    private boolean mayBeCommitted;
+
     private final BufferedWriter sums;
     private final MessageDigest ownSum = Sha256.begin();
     /** Files of the former backup's store: names below the directory by last names, and their digests. */
@@ -75,6 +79,7 @@ public final class BackupWriter implements AutoCloseable {
         requireOwn(directory, cluster, label.containsKey(BackupDirectory.UNCONFIRMED));
         lock = BackupLock.forWriting(root, cluster);
         try {
+            finishReplacing();
             removeUnfinishedFiles();
             if (DurableFiles.exists(root.resolve(BackupDirectory.SUMS))) {
                 directory.each(this::remember);
@@ -121,6 +126,32 @@ public final class BackupWriter implements AutoCloseable {
         if (!former.equals(cluster)) {
             throw new IOException(root + " holds a backup of cluster " + former + ", and this is cluster " + cluster
                     + ": restore it if this cluster has lost its data, and move it away or name another directory");
+        }
+    }
+
+    /** After {@link #replaceList} has failed halfway, the only list is a whole one under its former name. */
+    private void finishReplacing() throws IOException {
+        Path list = root.resolve(BackupDirectory.SUMS);
+        for (Path folder : DurableFiles.entries(root, BackupDirectory.STATE + "[0-9]*")) {
+            if (!DurableFiles.exists(list) && Files.isDirectory(folder)) {
+                for (Path file : DurableFiles.entries(folder, INCOMING + "*")) {
+                    if (isWholeList(file)) {
+                        Files.move(file, list, StandardCopyOption.ATOMIC_MOVE);
+                    }
+                }
+            }
+        }
+    }
+
+    private static boolean isWholeList(Path file) throws IOException {
+        try (InputStream input = Files.newInputStream(file)) {
+            byte[] begin = (BackupDirectory.BEGIN + "\n").getBytes(StandardCharsets.UTF_8);
+            byte[] end = ("\n" + BackupDirectory.END + "\n").getBytes(StandardCharsets.UTF_8);
+            if (!Arrays.equals(input.readNBytes(begin.length), begin)) {
+                return false;
+            }
+            input.skipNBytes(Math.max(0, Files.size(file) - begin.length - end.length));
+            return Arrays.equals(input.readAllBytes(), end);
         }
     }
 
@@ -289,16 +320,36 @@ public final class BackupWriter implements AutoCloseable {
         DurableFiles.sync(root.resolve(state));
         DurableFiles.sync(claim);
         syncFolders(root.resolve(BackupDirectory.BLOBS));
-        Files.move(
-                claim,
-                root.resolve(BackupDirectory.SUMS),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
-        DurableFiles.sync(root);
+        replaceList();
         try {
             removeOthers();
         } catch (IOException failed) {
             throw new LeftoverException(failed);
+        }
+    }
+
+    /** A share may rename in two steps. After a failure between them, the new state is the only one that has a list. */
+    private void replaceList() throws DoubtException {
+        mayBeCommitted = true;
+        Path list = root.resolve(BackupDirectory.SUMS);
+        try {
+            Files.move(claim, list, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.sync(root);
+        } catch (IOException failed) {
+            throw new DoubtException(
+                    Causes.words(failed)
+                            + "; the new backup may have replaced the former one: back up again, or run 'agora backup verify "
+                            + root + "'. If " + list + " is gone, give that name to " + claim,
+                    failed);
+        }
+    }
+
+    /** It is not known which backup the directory holds; the message has the remedy. */
+    public static final class DoubtException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private DoubtException(String message, IOException cause) {
+            super(message, cause);
         }
     }
 
@@ -382,7 +433,8 @@ public final class BackupWriter implements AutoCloseable {
             try (sums) {
                 save();
             } finally {
-                if (Files.deleteIfExists(claim)) { // A share may answer a mere question from its cache.
+                if (!mayBeCommitted
+                        && Files.deleteIfExists(claim)) { // A share may answer a mere question from its cache.
                     DurableFiles.deleteTree(root.resolve(state));
                 }
             }

@@ -52,6 +52,8 @@ final class BackupCommand extends NodeCommand implements Runnable {
         } catch (BackupWriter.LeftoverException left) {
             throw new CommandFailure("the new backup in " + path
                     + " is whole, but files of the former one remain; remove them by hand: " + Causes.words(left));
+        } catch (BackupWriter.DoubtException unknown) {
+            throw new CommandFailure(Causes.words(unknown));
         } catch (IOException | AdminException failed) {
             throw new CommandFailure(
                     Causes.words(failed) + "; no new backup was made, a former one in " + path + " is as it was");

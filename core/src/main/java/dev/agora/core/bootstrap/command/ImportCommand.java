@@ -70,7 +70,10 @@ final class ImportCommand extends NodeCommand implements Runnable {
 
     /** Refuses what is no address, in words that say what the options are for. */
     static void requireAddress(String subject) {
-        if (subject.indexOf('@') < 1 || subject.indexOf('/') >= 0) {
+        boolean isPath = subject.startsWith("/")
+                || subject.startsWith(".")
+                || subject.lastIndexOf('/') > subject.lastIndexOf('@');
+        if (subject.indexOf('@') < 1 || isPath) {
             throw new CommandFailure(
                     "'" + subject + "' is no address: --maildir and --mbox go with the account, user@domain",
                     ExitCode.USAGE);

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
  * The names of one folder's files are in memory, so that messages come in the order of their names, which begin with the time.
  */
 final class MaildirSource implements MailSource {
+    private static final Pattern MANGLED = Pattern.compile("[0-9A-Z_]{1,6}~[0-9A-Z](\\.[0-9A-Z_]{1,3})?");
+
     private static final int CHUNK_BYTES = 64 * 1024;
     /** In the order in which a server moves a message, so that it cannot slip between two listings. */
     private static final List<String> PARTS = List.of("new", "cur");
@@ -63,9 +65,21 @@ final class MaildirSource implements MailSource {
         others = tree.find(this::isAnotherRoot);
         for (Path folder : tree.find(MaildirSource::isFolder)) {
             if (others.stream().noneMatch(folder::startsWith)) {
-                folders.put(folder, files(folder).size());
+                folders.put(folder, requireUnmangled(files(folder)).size());
             }
         }
+    }
+
+    /** Samba shortens a name that has a colon, as to 1K2F9A~Q. All mail would come in unread, and no later run changes flags. */
+    private static List<Path> requireUnmangled(List<Path> files) throws IOException {
+        for (Path file : files) {
+            if (MANGLED.matcher(String.valueOf(file.getFileName())).matches()) {
+                throw new IOException(
+                        file
+                                + " has a name that a Windows share has shortened, so its flags are lost: copy the Maildir by tar or rsync on its server");
+            }
+        }
+        return files;
     }
 
     /** Some hosting panels keep the Maildirs of a domain's users inside that of its owner. Dovecot and Courier have these files at a root only. */

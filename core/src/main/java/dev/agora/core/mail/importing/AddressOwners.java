@@ -7,6 +7,7 @@ import dev.agora.core.store.Store;
 import dev.agora.core.store.row.MailboxName;
 import dev.agora.core.store.row.StoredAccount;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Tells whether an account of an imported directory and the cluster's holder of its address are the same user. Names those that are left out. Blocks. */
 record AddressOwners(Store cluster, Progress progress) {
@@ -50,10 +51,28 @@ record AddressOwners(Store cluster, Progress progress) {
                         cluster.read(reads -> reads.account(account.address())).map(StoredAccount::id));
     }
 
+    /** Whether the holder of the account's address was made from another account of the same source, which had the address before or after it. Names it then. */
+    boolean isOfAnotherUser(StoredAccount account, Function<AccountId, ImportMark> origin) {
+        boolean isOther = cluster.read(reads -> reads.account(account.address()))
+                .filter(here -> here.address().equals(account.address()))
+                .filter(here -> !here.id().equals(account.id()) && !here.hasHashOf(account))
+                .flatMap(here -> origin.apply(here.id()).finished())
+                .filter(madeFrom -> !madeFrom.equals(account.id()))
+                .isPresent();
+        if (isOther) {
+            progress.leftOut(
+                    "account " + account.address(),
+                    "the cluster that this data is from has also given its address to another account, which is here; to get its mail, bring this data to a new node alone, and run 'agora export' there");
+        }
+        return isOther;
+    }
+
     /** Whether an address of {@code source} would take the mail of an account here, whose domain is the same one in another spelling. Names it then. */
     boolean divertsMail(String address, Store source) {
         Optional<String> twin = DomainSpelling.other(address)
-                .filter(other -> has(cluster, other) && !has(source, other) && !has(cluster, address));
+                .filter(other -> holder(cluster, other).isPresent()
+                        && holder(cluster, address).isEmpty())
+                .filter(other -> !holder(cluster, other).equals(holder(source, other)));
         twin.ifPresent(other -> progress.leftOut(
                 "address " + address,
                 "an account here has it as " + other
@@ -61,8 +80,8 @@ record AddressOwners(Store cluster, Progress progress) {
         return twin.isPresent();
     }
 
-    private static boolean has(Store store, String address) {
-        return store.read(reads -> reads.account(address)).isPresent();
+    private static Optional<String> holder(Store store, String address) {
+        return store.read(reads -> reads.account(address)).map(StoredAccount::address);
     }
 
     /** Whether an import has made {@code here} from that account. Its password may have changed since. */

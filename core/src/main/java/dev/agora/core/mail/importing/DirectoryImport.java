@@ -4,6 +4,7 @@ import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.DeliveryFingerprint;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
@@ -226,10 +227,12 @@ public final class DirectoryImport {
                 if (!isAsked && owners.wasDeleted(account, mark)) {
                     log.info("account {} is passed over: it was deleted since an earlier import", account.address());
                 } else if (owners.belongsHere(account, AddressOwners.isOlder(account, store, since), sinceHere)
+                        && !owners.isOfAnotherUser(account, here -> ImportMark.origin(cluster, source.cluster(), here))
                         && !owners.divertsMail(account.address(), store)
                         && (!isWhole || owners.mayRestore(account, mark))) {
-                    steps.add(() ->
-                            taken.put(account.address(), new Taken(account.id(), importAccount(store, account, mark))));
+                    steps.add(() -> taken.put(
+                            account.address(),
+                            new Taken(account.id(), importAccount(source.cluster(), store, account, mark))));
                 }
             }
         }
@@ -246,8 +249,9 @@ public final class DirectoryImport {
     /** The store that messages are read from, the queue that appends them, and the time of {@link ImportMark#beginMail}. */
     private record Origin(UnusedReplica replica, RocksStore store, Appends appends, Instant staleUntil) {}
 
-    private AccountId importAccount(Store store, StoredAccount account, ImportMark mark) throws IOException {
-        create(account, mark);
+    private AccountId importAccount(ClusterId source, Store store, StoredAccount account, ImportMark mark)
+            throws IOException {
+        create(source, account, mark);
         StoredAccount here = cluster.store()
                 .read(reads -> reads.account(account.address()))
                 .orElseThrow(() ->
@@ -295,6 +299,9 @@ public final class DirectoryImport {
             if (portion.isEmpty()) {
                 return;
             }
+            if (cluster.store().read(reads -> reads.account(id)).isEmpty()) {
+                throw new IOException("account " + account.address() + " is gone");
+            }
             for (StoredEmail email : portion) {
                 Set<MailboxId> into = new LinkedHashSet<>();
                 for (StoredMailbox mailbox :
@@ -336,7 +343,7 @@ public final class DirectoryImport {
     }
 
     /** Creates an account unless the cluster has it. */
-    private void create(StoredAccount account, ImportMark mark) throws IOException {
+    private void create(ClusterId source, StoredAccount account, ImportMark mark) throws IOException {
         if (cluster.store().read(reads -> reads.account(account.address())).isEmpty()) {
             mark.begin();
         }
@@ -345,6 +352,10 @@ public final class DirectoryImport {
         if (made instanceof OperationResult.AccountChanged changed) {
             accounts.increment();
             mark.creation().finish(changed.account());
+            ImportMark.origin(cluster, source, changed.account()).finish(account.id());
+            if (!isWhole) {
+                log.info("account {} is made, with the passwords that it has in the imported data", account.address());
+            }
         }
     }
 

@@ -31,7 +31,15 @@ final class ImportMark {
     }
 
     static ImportMark of(MessageImport.Target cluster, ClusterId source, StoredAccount account) {
-        String name = source + "/" + account.id() + "/" + account.address();
+        return named(cluster, source + "/" + account.id() + "/" + account.address());
+    }
+
+    /** The note on which account of {@code source} an account of this cluster was made from. */
+    static ImportMark origin(MessageImport.Target cluster, ClusterId source, AccountId here) {
+        return named(cluster, source + "/became/" + here);
+    }
+
+    private static ImportMark named(MessageImport.Target cluster, String name) {
         return new ImportMark(
                 cluster, "Imported/" + HexFormat.of().formatHex(Sha256.of(name.getBytes(StandardCharsets.UTF_8))));
     }

@@ -54,6 +54,17 @@ final class BackupWriterTest {
     }
 
     @Test
+    void keepsABackupWhoseListAShareHasNotRenamed() throws IOException {
+        backUpTable();
+        Files.move(home.resolve("SHA256SUMS"), home.resolve("state-1/incoming-1"));
+
+        begin().close();
+
+        assertThat(home.resolve("state-1/table")).exists();
+        assertThat(new BackupDirectory(home).checkOwnSum()).isEmpty();
+    }
+
+    @Test
     void namesFilesOnlyOnceTheyAreSyncedTogether() throws IOException {
         try (BackupWriter writer = begin()) {
             for (int number = 0; number <= BackupWriter.MOST_UNSAVED; number++) {

@@ -2,6 +2,7 @@ package dev.agora.core.bootstrap.files;
 
 import static dev.agora.core.bootstrap.files.SourceNotes.read;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
@@ -65,6 +66,13 @@ class MailSourceTest {
                 .singleElement()
                 .asString()
                 .startsWith("[INBOX] " + flags);
+    }
+
+    @Test
+    void refusesAMaildirWhoseNamesAShareHasShortened() throws IOException {
+        Files.writeString(Files.createDirectory(home.resolve("cur")).resolve("1K2F9A~Q"), "A: b\n");
+
+        assertThatIOException().isThrownBy(() -> MailSource.maildir(home)).withMessageContaining("flags are lost");
     }
 
     @Test

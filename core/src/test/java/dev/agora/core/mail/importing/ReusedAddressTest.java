@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.raft.log.UnusedReplica;
+import dev.agora.core.raft.recovery.History;
 import dev.agora.core.runtime.Folders;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.row.StoredAccount;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -109,6 +111,59 @@ class ReusedAddressTest {
         }
     }
 
+    @Test
+    void divertsNoMailByAnAliasThatTheOtherSideHasInBothSpellings() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount("eve@example.org", "another hash"));
+            old.write(new Command.SetAlias("eve@example.org", "info@bücher.example", true));
+            old.write(new Command.SetAlias("eve@example.org", "info@xn--bcher-kva.example", true));
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            kept.store.beginEpoch(7, Instant.EPOCH);
+            kept.write(new Command.SetAlias(ANN, "info@bücher.example", true));
+
+            assertThat(run(kept)).contains("2 left out");
+            Optional<StoredAccount> recipient = kept.store.read(reads -> reads.recipient("info@xn--bcher-kva.example"));
+            assertThat(recipient).map(StoredAccount::address).contains(ANN);
+        }
+    }
+
+    @Test
+    void givesTheNewOwnerNoMailFromAnOlderDirectoryOfAnotherCluster() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.deliver(ANN, "for the old owner");
+        }
+        try (SingleNodeMail newer = open("kept")) {
+            addAgain(newer, "another hash");
+        }
+        try (SingleNodeMail fresh = open("fresh")) {
+            assertThat(run(fresh, "kept", Optional.empty())).contains("1 accounts made");
+
+            assertThat(run(fresh, "old", Optional.empty())).contains(" 0 messages stored", "1 left out");
+        }
+    }
+
+    @Test
+    void knowsAnAccountThatAnEarlierImportOfItsOwnDataMade() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount("eve@example.org", "another hash"));
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            kept.store.beginEpoch(7, Instant.EPOCH);
+            assertThat(run(kept)).contains("1 accounts made");
+        }
+        Folders.copy(home.resolve("kept"), home.resolve("second"));
+        try (SingleNodeMail second = open("second")) {
+            second.deliver("eve@example.org", "for Eve");
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            kept.store.beginEpoch(14, Instant.EPOCH);
+            kept.write(new Command.SetPassword("eve@example.org", "a third hash"));
+
+            assertThat(run(kept, "second", Optional.of(kept.store.history()))).contains(" 1 messages stored");
+        }
+    }
+
     private SingleNodeMail open(String name) {
         return new SingleNodeMail(home.resolve(name));
     }
@@ -119,9 +174,11 @@ class ReusedAddressTest {
     }
 
     private String run(SingleNodeMail kept) throws IOException {
-        return new DirectoryImport(kept.importTarget(), Progress.NONE)
-                .run(
-                        new UnusedReplica(home.resolve("old"), new ClusterId(1, 2), Optional.empty()),
-                        Optional.of(kept.store.history()));
+        return run(kept, "old", Optional.of(kept.store.history()));
+    }
+
+    private String run(SingleNodeMail into, String from, Optional<History> own) throws IOException {
+        return new DirectoryImport(into.importTarget(), Progress.NONE)
+                .run(new UnusedReplica(home.resolve(from), new ClusterId(1, 2), Optional.empty()), own);
     }
 }
