@@ -89,7 +89,7 @@ public record AdminMethod(
                     StateCheck.ARGUMENT),
             change(
                     "x:Account/disable",
-                    "Lets an account not log in any more; mail still comes to it.",
+                    "Lets an account not log in any more; mail still comes to it, and gets no vacation response.",
                     "{\"address\":\"ada@example.org\"}",
                     "disabled {address}",
                     StateCheck.ARGUMENT),

@@ -66,6 +66,11 @@ public final class DecodedText {
         return isWestern ? new String(bytes, WESTERN) : text;
     }
 
+    /** A name or a password: in UTF-8, or else in windows-1252, as some clients send them (RFC 7617 §B.2). */
+    public static String ofLogin(byte[] octets) {
+        return new String(octets, isIn(StandardCharsets.UTF_8, octets) ? StandardCharsets.UTF_8 : WESTERN);
+    }
+
     /** Whether the charset is known, and all octets are text in it. */
     public static boolean isClean(Slice octets, String charset) {
         if (Utf7.isNamed(charset)) {

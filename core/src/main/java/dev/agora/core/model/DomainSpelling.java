@@ -41,6 +41,11 @@ public final class DomainSpelling {
                 .orElse(address);
     }
 
+    /** The domain of an address, in ASCII if it can be: for the right side of a Message-ID. */
+    public static String plainDomain(String address) {
+        return plain("@" + address.substring(address.lastIndexOf('@') + 1)).substring(1);
+    }
+
     private static String turn(String domain) {
         String ascii = IDN.toASCII(domain, IDN.ALLOW_UNASSIGNED);
         return ascii.equals(domain) ? IDN.toUnicode(domain, IDN.ALLOW_UNASSIGNED) : ascii;

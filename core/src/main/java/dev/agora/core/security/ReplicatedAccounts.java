@@ -54,9 +54,17 @@ public record ReplicatedAccounts(Store store, OperationWriter writer, PasswordLo
         return spelling.filter(other -> store.read(reads -> reads.account(other))
                         .filter(account -> !account.address().equals(owner))
                         .isPresent())
-                .map(other -> new WriteResult.Refused<>(
-                        Reason.EXISTS,
-                        "'" + address + "' is another spelling of '" + other + "', which an account has already"));
+                .map(
+                        other -> new WriteResult.Refused<>(
+                                Reason.EXISTS,
+                                "'" + address + "' is another spelling of '" + other
+                                        + "', which an account has already; to move an alias that it has in both spellings, remove one of them first"));
+    }
+
+    /** The other spelling of an address, if an account has that. It gets the mail of both then. */
+    public Optional<String> otherSpelling(String address) {
+        return DomainSpelling.other(LinearText.lower(address))
+                .filter(other -> store.read(reads -> reads.account(other)).isPresent());
     }
 
     /** Changes the account that has this address. */

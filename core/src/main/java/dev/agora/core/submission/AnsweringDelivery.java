@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
-import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.SmallObject;
 import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -151,7 +151,9 @@ public final class AnsweringDelivery implements DeliveryService, AutoCloseable {
             return;
         }
         try {
-            List<String> own = mail.read(account, AccountView::addresses).orElse(List.of());
+            // Nobody could end the answer of a disabled account, and an intruder may have written it.
+            List<String> own = mail.read(account, view -> view.isDisabled() ? List.<String>of() : view.addresses())
+                    .orElse(List.of());
             Vacation vacation = vacation(account);
             String name = VacationRules.person(sender) + " " + vacation.handle();
             Turns.takeFor(account);
@@ -161,8 +163,8 @@ public final class AnsweringDelivery implements DeliveryService, AutoCloseable {
                     && !from.isEmpty()
                     && VacationRules.answers(sender, own, header)
                     && remember(account, name)) {
-                String domain = from.substring(from.lastIndexOf('@') + 1);
-                String id = HexFormat.of().formatHex(sources.random().bytes(16)) + "@" + domain;
+                String id =
+                        HexFormat.of().formatHex(sources.random().bytes(16)) + "@" + DomainSpelling.plainDomain(from);
                 Slice message = VacationAnswer.write(
                         vacation, from, sender, header, id, sources.clock().instant());
                 Outgoing.Sent sent = outgoing.send(new Outgoing.Letter("", List.of(sender), List.of(message)));

@@ -4,6 +4,7 @@ import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.MailDates;
 import dev.agora.core.mime.Slice;
+import dev.agora.core.model.DomainSpelling;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -31,8 +32,8 @@ final class VacationAnswer {
                 .orElseGet(() -> "Auto: "
                         + header.value("Subject").map(DecodedText::ofHeader).orElse("your message"));
         StringBuilder message = new StringBuilder()
-                .append("From: <" + own + ">\r\n")
-                .append("To: <" + sender + ">\r\n")
+                .append("From: <" + DomainSpelling.plain(own) + ">\r\n")
+                .append("To: <" + DomainSpelling.plain(sender) + ">\r\n")
                 .append(field("Subject", subject))
                 .append("Date: " + MailDates.FIELD.format(now.atOffset(ZoneOffset.UTC)) + "\r\n")
                 .append("Message-ID: <" + id + ">\r\n")

@@ -89,13 +89,19 @@ class AnsweringDeliveryTest {
     }
 
     private void deliver(String sender, String message) {
-        var anna = ((Resolution.Found) delivery.resolve("anna@example.org")).recipient();
+        deliver(sender, message, "anna@example.org");
+    }
+
+    private void deliver(String sender, String message, String... to) {
+        var recipients = Stream.of(to)
+                .map(address -> ((Resolution.Found) delivery.resolve(address)).recipient())
+                .toList();
         try (Spool spool = delivery.spool()) {
             byte[] bytes = message.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8);
             spool.write(ByteBuffer.wrap(bytes), bytes.length);
-            assertThat(delivery.deliver(sender, List.of(anna), spool))
-                    .singleElement()
-                    .isInstanceOf(WriteResult.Done.class);
+            assertThat(delivery.deliver(sender, recipients, spool))
+                    .hasSize(to.length)
+                    .hasOnlyElementsOfType(WriteResult.Done.class);
         }
     }
 
@@ -112,6 +118,41 @@ class AnsweringDeliveryTest {
                 .until(() ->
                         sent.stream().anyMatch(letter -> letter.recipients().contains("last@example.com")));
         assertThat(sent).hasSize(number + 1);
+    }
+
+    @Test
+    void sendsNothingForADisabledAccount() {
+        away(always("written by an intruder"));
+        node.write(new Command.SetEnabled("anna@example.org", false));
+        away(
+                ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("ben@example.org", "hash")))
+                        .account(),
+                always("away"));
+
+        deliver(
+                "bob@example.com",
+                "To: anna@example.org, ben@example.org\n\nhello",
+                "anna@example.org",
+                "ben@example.org");
+
+        await().atMost(LONG).until(() -> !sent.isEmpty());
+        assertThat(sent.getFirst().message().getFirst().toByteArray())
+                .asString()
+                .contains("From: <ben@example.org>");
+    }
+
+    @Test
+    void writesADomainInAscii() {
+        node.write(new Command.SetAlias("anna@example.org", "anna@bücher.example", true));
+        away(always("away"));
+
+        deliver("bob@bücher.example", "To: anna@bücher.example\n\nhello");
+
+        await().atMost(LONG).until(() -> sent.size() == 1);
+        assertThat(sent.getFirst().message().getFirst().toByteArray())
+                .asString()
+                .contains("From: <anna@xn--bcher-kva.example>")
+                .isASCII();
     }
 
     @Test

@@ -102,10 +102,12 @@ final class AccountCommand extends CommandGroup {
                 NodeOptions.noArguments().put("octets", octets),
                 result -> octets == 0
                         ? "took away the quota of " + account.address + "\n"
-                        : "set the quota of " + account.address + " to " + Quantities.sizeText(octets)
-                                + (result.has("warning")
-                                        ? ", but " + result.path("warning").asText()
-                                        : "") + "\n");
+                        : "set the quota of " + account.address + " to " + Quantities.sizeText(octets) + warning(result)
+                                + "\n");
+    }
+
+    private static String warning(JsonNode result) {
+        return result.has("warning") ? ", but " + result.path("warning").asText() : "";
     }
 
     @Command(name = "alias", description = "Gives an account another address by which it gets mail and logs in.")
@@ -123,7 +125,8 @@ final class AccountCommand extends CommandGroup {
         account.call(
                 "x:Account/setAlias",
                 arguments,
-                _ -> alias + (remove ? " is no alias of " : " is an alias of ") + account.address + " now\n");
+                result -> alias + (remove ? " is no alias of " : " is an alias of ") + account.address + " now"
+                        + warning(result) + "\n");
     }
 
     @Command(name = "share", description = "Lets another user use an account by JMAP, beside the user's own.")
@@ -154,7 +157,8 @@ final class AccountCommand extends CommandGroup {
 
     @Command(
             name = "disable",
-            description = "Lets an account not log in any more; its sessions end on all nodes, mail still comes to it.")
+            description =
+                    "Lets an account not log in any more; its sessions end on all nodes. Mail still comes to it, and gets no vacation response.")
     void disable(@Mixin OnAccount account) {
         account.call("x:Account/disable", _ -> "disabled " + account.address + "\n");
     }

@@ -59,6 +59,11 @@ public final class AccountView {
         return account.address();
     }
 
+    /** Whether its logins are banned. */
+    public boolean isDisabled() {
+        return account.isDisabled();
+    }
+
     /** All addresses by which it gets mail, its own first. */
     public List<String> addresses() {
         List<String> all = new ArrayList<>(List.of(account.address()));

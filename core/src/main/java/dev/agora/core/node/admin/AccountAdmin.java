@@ -17,6 +17,7 @@ import dev.agora.core.security.Requester;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The administration's methods that make, change and delete accounts. Safe for all threads; may block on a commit. */
 record AccountAdmin(ReplicatedAccounts accounts) {
@@ -99,8 +100,13 @@ record AccountAdmin(ReplicatedAccounts accounts) {
         }
         if (present.asBoolean()) {
             refuseDuringRestore("");
+            return account(edit(arguments).setAlias(alias, true));
         }
-        return account(edit(arguments).setAlias(alias, present.asBoolean()));
+        Optional<String> other = accounts.otherSpelling(alias);
+        ObjectNode result = account(edit(arguments).setAlias(alias, false));
+        other.ifPresent(spelling ->
+                result.put("warning", "it still gets mail and logs in, as another spelling of " + spelling));
+        return result;
     }
 
     private JsonNode share(JsonNode arguments) throws AdminException {

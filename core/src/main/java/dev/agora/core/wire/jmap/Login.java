@@ -1,5 +1,6 @@
 package dev.agora.core.wire.jmap;
 
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.Authenticator;
@@ -8,7 +9,6 @@ import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.http.HttpRequest;
 import dev.agora.core.wire.jmap.call.RequestError;
 import dev.agora.core.wire.jmap.call.User;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
@@ -123,7 +123,7 @@ public record Login(Authenticator authenticator, AccessTokens tokens) {
 
     private static String decode(String base64) {
         try {
-            return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+            return DecodedText.ofLogin(Base64.getDecoder().decode(base64));
         } catch (IllegalArgumentException malformed) {
             return "";
         }

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.sasl;
 
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.UnavailableException;
@@ -104,7 +105,7 @@ final class SaslDialogue {
         }
         String text;
         try {
-            text = new String(Base64.getDecoder().decode(response), StandardCharsets.UTF_8);
+            text = DecodedText.ofLogin(Base64.getDecoder().decode(response));
         } catch (IllegalArgumentException malformed) {
             return failed(id, "the response is not in Base64");
         }

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap.decode;
 
 import dev.agora.core.mail.FlagChange;
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.imap.command.ImapCommand;
@@ -151,9 +152,9 @@ public final class ImapParser {
     }
 
     private ImapCommand login() throws BadSyntax {
-        String user = tokens.text();
+        String user = DecodedText.ofLogin(tokens.astring());
         tokens.space();
-        return new ImapCommand.Login(tag, user, tokens.text());
+        return new ImapCommand.Login(tag, user, DecodedText.ofLogin(tokens.astring()));
     }
 
     private ImapCommand enable() throws BadSyntax {

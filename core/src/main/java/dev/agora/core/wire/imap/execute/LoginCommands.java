@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.session.Sessions;
@@ -84,7 +85,7 @@ final class LoginCommands {
     }
 
     private void respond(Exchange exchange, byte[] response) {
-        switch (exchange.mechanism.respond(new String(response, StandardCharsets.UTF_8))) {
+        switch (exchange.mechanism.respond(DecodedText.ofLogin(response))) {
             case Step.Challenge(String text) -> challenge(exchange, text);
             case Step.Done(LoginOutcome outcome) -> answer(exchange.tag, outcome);
             case Step.Malformed(String reason) -> client.bad(exchange.tag, reason);

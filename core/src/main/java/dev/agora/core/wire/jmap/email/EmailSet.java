@@ -6,6 +6,7 @@ import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.Outcome;
 import dev.agora.core.mime.Slice;
+import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.EmailChange;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
@@ -124,8 +125,7 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
                 content, id -> blobs.openIntact(call.account(), call.context().id(id)), mostOctets);
         String name = call.context().user().name();
         try (Spool message = call.context().mail().spool()) {
-            draft.write(
-                    message, sources.clock().instant(), name.substring(name.lastIndexOf('@') + 1), sources.random());
+            draft.write(message, sources.clock().instant(), DomainSpelling.plainDomain(name), sources.random());
             if (message.octets() > mostOctets) {
                 throw new MethodError("tooLarge", "a message has at most " + mostOctets + " octets");
             }

@@ -89,6 +89,11 @@ class ImapParserTest {
         assertThat(expected.toString()).doesNotContain("p \"w");
     }
 
+    @Test
+    void readsAPasswordThatIsNotUtf8AsWindows1252() {
+        assertThat(command("LOGIN bob {2+}\r\n\u00e4\u0080")).isEqualTo(new ImapCommand.Login("a", "bob", "ä€"));
+    }
+
     /** RFC 2971 §4: a value is an nstring, and so has no charset. */
     @Test
     void takesAnIdWhoseValueIsNotUtf8() {
@@ -343,7 +348,7 @@ class ImapParserTest {
                 "ENABLE",
                 "ID x",
                 "LOGIN {1+}\r\n\u0000 b",
-                "LOGIN {1+}\r\n\u00ff b",
+                "SELECT {1+}\r\n\u00ff",
                 "COPY 1",
                 "EXPUNGE 1"
             })
