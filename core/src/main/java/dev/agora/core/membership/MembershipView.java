@@ -55,6 +55,11 @@ public record MembershipView(Member self, List<Member> members, List<Member> inS
         return member(node).filter(member -> member.metadata().takesMail()).isPresent();
     }
 
+    /** Whether a member says that it cannot call the leader (ADR 147). */
+    public boolean isShutOut(NodeId node) {
+        return member(node).flatMap(member -> member.metadata().shutOutBy()).isPresent();
+    }
+
     /** The replicas that gossip calls down. One may have lost only its datagrams, and still answer calls. */
     public List<NodeId> downReplicas() {
         return members.stream()

@@ -13,11 +13,11 @@ import dev.agora.core.wireformat.push.PostRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,10 +42,13 @@ final class PushRoutes {
     private final NodeRpc rpc;
     private final Semaphore forOthers = new Semaphore(MOST_FOR_OTHERS);
     /** By the host and port of a service. */
-    private final Cache<String, NodeId> routes = Caches.builder()
+    private final Cache<String, Route> routes = Caches.builder()
             .maximumSize(MOST_SERVICES)
             .expireAfterWrite(REMEMBERED)
             .build();
+
+    /** Whose turn it is, and how often it has come back to this node. */
+    private record Route(NodeId node, int rounds) {}
 
     /** Posts for other nodes too, so it must be made before the node RPC's server starts. */
     PushRoutes(PushClient client, Membership membership, NodeRpc rpc) {
@@ -60,12 +63,9 @@ final class PushRoutes {
         String service = String.valueOf(URI.create(subscription.url()).getRawAuthority());
         MembershipView view = membership.view();
         NodeId self = view.self().id();
-        List<NodeId> nodes = Stream.concat(
-                        Stream.of(self),
-                        view.livePeers().stream().map(Member::id).sorted())
-                .toList();
-        NodeId known = routes.get(service, _ -> self);
-        int turn = Math.max(0, nodes.indexOf(known));
+        Route known = routes.get(service, _ -> new Route(self, 0));
+        List<NodeId> nodes = round(view, known);
+        int turn = Math.max(0, nodes.indexOf(known.node));
         try {
             for (; turn != 0; turn = (turn + 1) % nodes.size()) {
                 OptionalInt status = ask(nodes.get(turn), request(address, subscription, message));
@@ -78,11 +78,28 @@ final class PushRoutes {
             turn = (turn + 1) % nodes.size();
             throw silent;
         } finally {
-            if (!nodes.get(turn).equals(known)) {
+            if (!nodes.get(turn).equals(known.node)) {
                 // A post that ends late must not undo the choice of one that ended before it.
-                routes.asMap().replace(service, known, nodes.get(turn));
+                routes.asMap().replace(service, known, new Route(nodes.get(turn), known.rounds + (turn == 0 ? 1 : 0)));
             }
         }
+    }
+
+    /** This node, the replicas, and the next front end. Each try doubles a pause, and there may be many front ends without a way out. */
+    private static List<NodeId> round(MembershipView view, Route route) {
+        List<NodeId> frontEnds = view.livePeers().stream()
+                .filter(member -> !member.hasReplica())
+                .map(Member::id)
+                .toList();
+        List<NodeId> nodes = new ArrayList<>(List.of(view.self().id()));
+        nodes.addAll(view.otherReplicas());
+        if (!frontEnds.isEmpty()) {
+            nodes.add(
+                    frontEnds.contains(route.node)
+                            ? route.node
+                            : frontEnds.get(Math.floorMod(route.rounds, frontEnds.size())));
+        }
+        return nodes;
     }
 
     private static PostRequest request(String address, Subscription subscription, String message) {

@@ -403,7 +403,8 @@ public final class RaftNode implements AutoCloseable {
                 .toList();
         Optional<Founder> target = group.caughtUpVoters(division, settings.electionTimeout()).stream()
                 .filter(voter -> live.contains(voter.node()) && mayLead.test(voter.node()))
-                .min(Comparator.comparing(voter -> !membership.view().takesMail(voter.node())));
+                .min(Comparator.comparing((Founder voter) -> membership.view().isShutOut(voter.node()))
+                        .thenComparing(voter -> !membership.view().takesMail(voter.node())));
         if (target.isEmpty()) {
             return;
         }

@@ -11,6 +11,7 @@ import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.store.NoOtherNodes;
+import dev.agora.core.wireformat.push.PostAnswer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -34,6 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Posts of node 1, which cannot reach the push service. Node 2 answers no call, and node 3 gets through. */
 final class PushRoutesTest implements NodeRpc {
+    private static final byte[] FAILURE =
+            PostAnswer.newBuilder().setFailure("no way out").build().toByteArray();
+
     private final AtomicReference<Handler> ofThree = new AtomicReference<>((_, request) -> request);
     private final TestMembers members = new TestMembers(1, 2, 3);
     private PushReceiver receiver;
@@ -75,6 +79,19 @@ final class PushRoutesTest implements NodeRpc {
 
         failHere(receiver.url());
         assertThat(receiver.count()).isZero();
+    }
+
+    @Test
+    void triesOneFrontEndBetweenTheReplicas() throws IOException {
+        members.addFrontEnds(4, 5, 6, 7);
+        failHere(receiver.url());
+        ofThree.set((_, _) -> FAILURE);
+
+        assertThatIOException().isThrownBy(() -> post(receiver.url())).withMessageContaining("on node 3");
+        assertThatIOException().isThrownBy(() -> post(receiver.url())).withMessageContaining("on node 4");
+        failHere(receiver.url());
+        assertThatIOException().isThrownBy(() -> post(receiver.url())).withMessageContaining("on node 3");
+        assertThatIOException().isThrownBy(() -> post(receiver.url())).withMessageContaining("on node 5");
     }
 
     @Test
@@ -123,6 +140,9 @@ final class PushRoutesTest implements NodeRpc {
 
     @Override
     public CompletionStage<byte[]> call(NodeId node, String method, byte[] request, Duration timeout) {
+        if (node.value() > 3) {
+            return CompletableFuture.completedFuture(FAILURE);
+        }
         return node.value() == 3
                 ? CompletableFuture.completedFuture(ofThree.get().handle(new NodeId(1), request))
                 : new NoOtherNodes().call(node, method, request, timeout);

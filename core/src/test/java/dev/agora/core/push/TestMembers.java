@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Members that live as long as the test says; this node is the first. Safe for all threads. */
 public final class TestMembers implements Membership {
@@ -28,24 +29,17 @@ public final class TestMembers implements Membership {
 
     /** Members with these ids. */
     public TestMembers(int... ids) {
-        members = Arrays.stream(ids).mapToObj(TestMembers::member).toList();
+        members =
+                Arrays.stream(ids).mapToObj(id -> member(id, ReplicaKind.VOTER)).toList();
     }
 
-    private static Member member(int id) {
+    private static Member member(int id, ReplicaKind kind) {
         HostPort nowhere = new HostPort("192.0.2." + id, 7911);
         return new Member(
                 new NodeId(id),
                 new BootId(1, id),
                 MemberState.ALIVE,
-                new NodeMetadata(
-                                nowhere,
-                                nowhere,
-                                ReplicaKind.VOTER,
-                                Optional.empty(),
-                                new DataId(1, id),
-                                List.of(),
-                                "",
-                                3)
+                new NodeMetadata(nowhere, nowhere, kind, Optional.empty(), new DataId(1, id), List.of(), "", 3)
                         .withCoordinator(CoordinatorState.UNKNOWN));
     }
 
@@ -74,6 +68,11 @@ public final class TestMembers implements Membership {
                     return new Member(
                             one.id(), one.boot(), one.state(), one.metadata().withCluster(clusters[index]));
                 })
+                .toList();
+    }
+
+    void addFrontEnds(int... ids) {
+        members = Stream.concat(members.stream(), Arrays.stream(ids).mapToObj(id -> member(id, ReplicaKind.NONE)))
                 .toList();
     }
 
