@@ -3,7 +3,7 @@
 #   kubectl create secret generic agora --from-literal=key=$(bin/agora cluster key generate)
 #   kubectl apply --filename containers/kubernetes.yaml
 #   kubectl exec agora-0 -- agora cluster status
-# Your MTA delivers to agora-lmtp:24. Before a rollout, see that 'agora cluster explain' misses no node: it may stop a pod while another one is not ready.
+# Your MTA delivers to agora-lmtp:24. Before a rollout or a drain, see that 'agora cluster explain' finds nothing: either may stop a pod while another one cannot take mail.
 apiVersion: v1
 kind: Service
 metadata: {name: agora-nodes, labels: {app: agora}}
@@ -46,20 +46,21 @@ kind: StatefulSet
 metadata: {name: agora}
 spec:
   serviceName: agora-nodes
+  # Change the number here, and not together with the image. Before it falls, see "Scaling in Kubernetes" in docs/operating.md.
   replicas: 3
   podManagementPolicy: Parallel
   selector: {matchLabels: {app: agora}}
   template:
-    metadata: {labels: {app: agora}}
+    # Behind a sidecar every client would seem to be of this machine: never blocked, and free to deliver mail.
+    metadata: {labels: {app: agora, sidecar.istio.io/inject: "false"}}
     spec:
       # Else each service gives variables to the pods, and AGORA_PORT looks like a setting.
       enableServiceLinks: false
       # OnRootMismatch: else each start gives all files of the disk to the group again.
       securityContext: {runAsNonRoot: true, runAsUser: 10024, fsGroup: 10024, fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - {weight: 1, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: agora}}}}
+      # Two voters on one machine fail together, and no node can tell. So a drained pod waits for a machine of its own; a lone machine takes all.
+      topologySpreadConstraints:
+        - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: agora}}}
       containers:
         - name: node
           image: agora
@@ -87,6 +88,7 @@ spec:
           # The services forget the pod first, so that clients whose connections end do not come back to it.
           lifecycle: {preStop: {exec: {command: [sleep, "3"]}}}
           volumeMounts: [{name: data, mountPath: /data}]
+  # After you have enlarged the claims, 'kubectl delete statefulset agora --cascade=orphan' and apply the new size, or a new pod gets the old size.
   volumeClaimTemplates:
     - metadata: {name: data}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}

@@ -64,6 +64,13 @@ final class ForwardedForTest {
     }
 
     @Test
+    void believesAProxyOnThisMachineInBothFamilies() throws IOException {
+        server.behindHttp(AddressRanges.parse(List.of("::1")));
+
+        assertThat(talk("127.0.0.1", request("/", "192.0.2.7") + LAST)).contains("<192.0.2.7>");
+    }
+
+    @Test
     void believesNobodyButTheProxies() throws IOException {
         assertThat(talk("127.0.0.8", request("/", "192.0.2.7") + LAST))
                 .doesNotContain("192.0.2.7")
