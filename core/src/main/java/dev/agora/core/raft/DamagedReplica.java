@@ -96,6 +96,9 @@ final class DamagedReplica {
         if (usual instanceof Resolution.BeginEpoch) {
             return Optional.of(new Resolution.Wait(unfitness().orElse(forOthers)));
         }
+        if (usual instanceof Resolution.Wait(String reason) && own.mayVote() && hasSoundPeer()) {
+            return Optional.of(new Resolution.Wait(reason + "; its own store is damaged: " + damage));
+        }
         return Optional.of(usual instanceof Resolution.SetAside ? usual : new Resolution.Wait(forOthers));
     }
 }

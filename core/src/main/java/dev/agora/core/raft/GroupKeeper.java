@@ -311,7 +311,7 @@ final class GroupKeeper {
             String lack = "without node " + node + " no majority of the voters would be alive and have their data";
             return present.of(node).stream().map(Founder::data).anyMatch(removals.join()::contains)
                     ? reply(JoinAnswer.Kind.WAIT, "its removal has begun and cannot be taken back, but " + lack)
-                    : reply(JoinAnswer.Kind.REFUSED, lack);
+                    : reply(JoinAnswer.Kind.REFUSED, lack + ": first start the voters that are down, or remove them");
         }
         if (node.equals(directory.identity().node())) {
             return reply(

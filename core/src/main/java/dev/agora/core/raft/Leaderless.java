@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 final class Leaderless {
     /** A vote is written to the disks of both sides, so slow disks can make each election outlast its timeout. */
     private static final String REMEDY =
-            "; enough of them live, so look at their disks and the links between them, or raise raft.election-timeout";
+            "; enough of them live, but one whose data is damaged or in doubt gives no vote: see what each says of itself."
+                    + " Else look at their disks and the links between them, or raise raft.election-timeout";
 
     private Leaderless() {}
 

@@ -75,13 +75,15 @@ class RollingUpgradeIT {
             deliver(number);
             if (number < 3) {
                 assertThat(nodes.node(number).writer().write(NEW_COMMAND))
-                        .isEqualTo(new CommitOutcome.Rejected<>("the cluster runs format 2 until node "
-                                + (number == 1 ? "2 and 3" : "3") + " is updated"));
+                        .isEqualTo(new CommitOutcome.Rejected<>(
+                                "the cluster runs format 2 until node " + (number == 1 ? "2 and 3" : "3")
+                                        + " is updated, or taken out by 'agora cluster remove'"));
             }
         }
 
         assertThat(nodes.node(1).writer().write(NEW_COMMAND))
-                .isEqualTo(new CommitOutcome.Rejected<>("the cluster runs format 2 until node 4 is updated"));
+                .isEqualTo(new CommitOutcome.Rejected<>(
+                        "the cluster runs format 2 until node 4 is updated, or taken out by 'agora cluster remove'"));
         assertThat(nodes.node(FRONT_END).writer().isolation()).isEmpty();
         nodes.stop(FRONT_END);
         awaitFormat(3);
@@ -139,7 +141,8 @@ class RollingUpgradeIT {
         deliver(1);
 
         assertThat(nodes.node(1).writer().write(NEW_COMMAND))
-                .isEqualTo(new CommitOutcome.Rejected<>("the cluster runs format 3 until node 3 is updated"));
+                .isEqualTo(new CommitOutcome.Rejected<>(
+                        "the cluster runs format 3 until node 3 is updated, or taken out by 'agora cluster remove'"));
         nodes.start(3, NEW);
         deliver(3);
         awaitAllMail();

@@ -36,7 +36,7 @@ final class CoordinatorCommand extends CommandGroup {
                 "x:Coordinator/set",
                 arguments,
                 SET_LIMIT,
-                item -> print(node.isJson() ? item + "\n" : CoordinatorText.progress(item)));
+                item -> print(node.isJson() ? "" : CoordinatorText.progress(item))); // A parser takes one document.
         print(node.isJson() ? result + "\n" : CoordinatorText.result(result));
         return result.path("outcome").asText().equals("rolled back") ? ExitCode.FAILURE : ExitCode.OK;
     }

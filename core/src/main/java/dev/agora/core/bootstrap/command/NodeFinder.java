@@ -58,6 +58,12 @@ public final class NodeFinder {
             return ofSettings(file);
         }
         String named = dataPath.isEmpty() ? environment.variables().getOrDefault(DATA_PATH, "") : dataPath;
+        if (named.isEmpty() && environment.variables().containsKey(DATA_PATH)) {
+            throw new CommandFailure(
+                    DATA_PATH
+                            + " is empty, which would send the command to another node: give it a directory, or unset it",
+                    ExitCode.USAGE);
+        }
         return named.isEmpty() ? unnamed() : absolute(named);
     }
 

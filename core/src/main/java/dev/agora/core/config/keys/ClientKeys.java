@@ -38,7 +38,7 @@ final class ClientKeys {
                                 "jmap.write-routing",
                                 KeyType.CHOICE,
                                 "redirect",
-                                "What a follower does with a write: redirect the client to the leader, or pass it on.")
+                                "What a follower does with a write: redirect the client to the leader, or pass it on as a front end does.")
                         .choices("redirect", "forward"),
                 row(
                                 "jmap.read-timeout",

@@ -28,6 +28,8 @@ record FormatPlan(int reachable, List<NodeId> behind) {
     String refusal(int present) {
         String names = behind.stream().map(NodeId::toString).collect(Collectors.joining(" and "));
         return "the cluster runs format " + present
-                + (behind.isEmpty() ? "; it switches in a moment, try again" : " until node " + names + " is updated");
+                + (behind.isEmpty()
+                        ? "; it switches in a moment, try again"
+                        : " until node " + names + " is updated, or taken out by 'agora cluster remove'");
     }
 }

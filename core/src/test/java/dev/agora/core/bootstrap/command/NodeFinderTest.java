@@ -55,6 +55,15 @@ class NodeFinderTest {
     }
 
     @Test
+    void takesAnEmptyVariableForNoWayToTheNodeOfTheSystem() throws IOException {
+        Path system = node("system");
+        NodeFinder finder = finder(Map.of("AGORA_DATA_PATH", ""));
+
+        assertThatThrownBy(() -> finder.find("", "")).hasMessageContaining("AGORA_DATA_PATH is empty");
+        assertThat(finder.find("system", "")).isEqualTo(system);
+    }
+
+    @Test
     void asksWhenVariableAndFileNameTwoNodes() throws IOException {
         Path one = node("one");
         Files.writeString(here.resolve(FILE), "data.path: " + here.resolve("two"));

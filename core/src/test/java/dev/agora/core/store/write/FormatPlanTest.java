@@ -19,7 +19,8 @@ class FormatPlanTest {
         FormatPlan plan = FormatPlan.of(GROUP, Map.of(ONE, 3, TWO, 2, THREE, 1), 2);
 
         assertThat(plan).isEqualTo(new FormatPlan(1, List.of(THREE)));
-        assertThat(plan.refusal(1)).isEqualTo("the cluster runs format 1 until node 3 is updated");
+        assertThat(plan.refusal(1))
+                .isEqualTo("the cluster runs format 1 until node 3 is updated, or taken out by 'agora cluster remove'");
     }
 
     @Test
