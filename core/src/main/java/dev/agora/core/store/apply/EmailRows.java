@@ -47,8 +47,9 @@ final class EmailRows {
         }
         int oldKeywords = old == null ? 0 : old.keywords().size();
         edit.load().add(concerned.size() + Math.max(email.keywords().size(), oldKeywords));
+        boolean hasOtherKeywords = old != null && !old.keywords().equals(email.keywords());
         for (MailboxId mailbox : concerned) {
-            place(mailbox, old, email);
+            place(mailbox, old, email, hasOtherKeywords);
         }
         boolean wasVisible = old != null && old.isVisible();
         list(Optional.empty(), email, wasVisible, email.isVisible());
@@ -101,11 +102,10 @@ final class EmailRows {
         return new StoredEmail(email.id(), email.thread(), email.content(), email.keywords(), changes, places);
     }
 
-    private void place(MailboxId mailbox, @Nullable StoredEmail old, StoredEmail email) {
+    private void place(MailboxId mailbox, @Nullable StoredEmail old, StoredEmail email, boolean hasOtherKeywords) {
         Membership was = old == null ? null : old.mailboxes().get(mailbox);
         Membership is = email.mailboxes().get(mailbox);
-        boolean isChanged =
-                !Objects.equals(was, is) || (old != null && !old.keywords().equals(email.keywords()));
+        boolean isChanged = hasOtherKeywords || !Objects.equals(was, is);
         Optional<StoredMailbox> found = isChanged ? edit.mailboxes().find(mailbox) : Optional.empty();
         if (found.isEmpty()) {
             return;

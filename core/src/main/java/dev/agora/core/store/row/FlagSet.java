@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * An immutable set of flags over a list that is sorted already. Each row that is read has one, and a tree would compare each long keyword with ten others. Made
  * by {@link Flags}; safe for all threads.
  */
-final class FlagSet extends AbstractSet<String> implements SortedSet<String> {
+final class FlagSet extends AbstractSet<String> implements SortedSet<String>, Comparable<FlagSet> {
     /** Part of the store's format: rows hold their flags in this order, and are read without sorting. */
     static final Comparator<String> ORDER = String.CASE_INSENSITIVE_ORDER;
 
@@ -31,7 +31,18 @@ final class FlagSet extends AbstractSet<String> implements SortedSet<String> {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return (other instanceof FlagSet set && flags.equals(set.flags)) || super.equals(other);
+        return other instanceof FlagSet set ? compareTo(set) == 0 : super.equals(other);
+    }
+
+    /** A user can give many sets one hash. A hash table needs an order to find one among them without looking at all. */
+    @Override
+    public int compareTo(FlagSet other) {
+        int order = Integer.compare(size(), other.size());
+        for (int index = 0; order == 0 && index < size(); index++) {
+            String flag = flags.get(index);
+            order = flag.equals(other.flags.get(index)) ? 0 : ORDER.compare(flag, other.flags.get(index));
+        }
+        return order;
     }
 
     @Override

@@ -22,6 +22,20 @@ class FlagsTest {
     }
 
     @Test
+    void comparesSetsAsTreesDo() {
+        for (int trial = 0; trial < 2000; trial++) {
+            FlagSet one = (FlagSet) Flags.of(keywords().stream().limit(2).toList());
+            FlagSet other = (FlagSet) Flags.of(
+                    trial % 2 == 0
+                            ? keywords().stream().limit(2).toList()
+                            : one.stream().map(flag -> flag.replace('a', 'A')).toList());
+
+            assertThat(one.equals(other)).isEqualTo(new TreeSet<>(one).equals(new TreeSet<>(other)));
+            assertThat(Integer.signum(one.compareTo(other))).isEqualTo(-Integer.signum(other.compareTo(one)));
+        }
+    }
+
+    @Test
     void behavesLikeATreeThatIgnoresCase() {
         for (int trial = 0; trial < 2000; trial++) {
             List<String> given = keywords();

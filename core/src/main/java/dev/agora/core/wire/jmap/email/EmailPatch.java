@@ -44,6 +44,7 @@ final class EmailPatch {
         SetEdit<String> keywords = edit(Placement.KEYWORDS, Keywords::flag, set -> List.copyOf(Placement.flags(set)));
         SetEdit<MailboxId> mailboxes = edit(
                 Placement.MAILBOXES, id -> Placement.mailbox(id, context), set -> Placement.mailboxes(set, context));
+        Placement.requireFewKeywords(keywords.removed().size()); // Every replica sorts them.
         Placement.requireFewKeywords(keywords.of(email.flags()).size());
         int count = mailboxes.of(email.mailboxes()).size();
         if (count > email.mailboxes().size()) {
