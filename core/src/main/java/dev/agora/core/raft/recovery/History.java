@@ -77,11 +77,16 @@ public record History(List<Run> runs, long lastIndex) {
         Map<Office, Run> theirs = other.byOffice();
         for (Run run : runs) {
             Run twin = theirs.getOrDefault(run.office(), run);
-            if (run.contradicts(twin)) {
+            if (run.contradicts(twin) || lacksCommandsOf(run, other, twin) || other.lacksCommandsOf(twin, this, run)) {
                 return OptionalLong.of(Math.min(run.firstIndex, twin.firstIndex));
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** Whether this replica has only Raft's own entries in all places of the other's run, which has commands. */
+    private boolean lacksCommandsOf(Run own, History other, Run theirs) {
+        return own.digest == NO_DIGEST && theirs.digest != NO_DIGEST && endOf(own) >= other.endOf(theirs);
     }
 
     /** Whether this replica is known to have entries that the other lacks. It is not known when the other has forgotten all runs of this one. */

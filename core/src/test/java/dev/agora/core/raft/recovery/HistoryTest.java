@@ -59,6 +59,16 @@ class HistoryTest {
     }
 
     @Test
+    void partsWhereOneOfTwoLeadersOfATermOnlyChangedTheGroup() {
+        History elected = new History(List.of(FIRST), 49).with(50, 0, 2, () -> History.NO_DIGEST);
+        History one = elected.with(51, 0, 2, () -> 1).with(52, 0, 3, () -> 4);
+        History other = elected.with(51, 0, 2, () -> History.NO_DIGEST).with(52, 0, 3, () -> 4);
+
+        assertThat(one.fork(other)).isEqualTo(other.fork(one)).hasValue(50);
+        assertThat(one.common(other)).isEqualTo(49);
+    }
+
+    @Test
     void doesNotTakeForgottenRunsForLostEntries() {
         History behind = new History(List.of(FIRST), 9);
         History ahead = behind;
