@@ -41,6 +41,9 @@ final class AccountDetails {
     private static final List<ObjectKind> KEPT = List.of(
             ObjectKind.IDENTITY, ObjectKind.VACATION_RESPONSE, ObjectKind.VACATION_ANSWERED, ObjectKind.APP_PASSWORD);
 
+    private static final String ROLE = "the role";
+    private static final String SHARES = "the shares";
+
     private final Store target;
     private final OperationWriter writer;
     private final MailboxMaker mailboxes;
@@ -106,11 +109,12 @@ final class AccountDetails {
     }
 
     /** Names the passwords, rights and quota that {@code here} has otherwise; empty when there are none. Nothing tells on which side they were changed last. */
-    Optional<String> otherAccess(StoredAccount here) {
+    Optional<String> otherAccess(StoredAccount here, boolean withRights) {
         Map<String, Object> present = access(target, here);
         String others = access(from, source).entrySet().stream()
                 .filter(had -> !had.getValue().equals(present.get(had.getKey())))
                 .map(Map.Entry::getKey)
+                .filter(name -> withRights || !(name.equals(ROLE) || name.equals(SHARES)))
                 .collect(Collectors.joining(", "));
         boolean isAlias = !here.address().equals(source.address());
         return others.isEmpty() || isAlias ? Optional.empty() : Optional.of(others + " of " + source.address());
@@ -122,9 +126,9 @@ final class AccountDetails {
             access.put("the password", account.withEnabled(true).passwordHash());
             access.put("the ban on logins", account.isDisabled());
             access.put("the app passwords", values(reads, account, ObjectKind.APP_PASSWORD));
-            access.put("the role", values(reads, account, ObjectKind.ADMIN_ROLE));
+            access.put(ROLE, values(reads, account, ObjectKind.ADMIN_ROLE));
             access.put(
-                    "the shares",
+                    SHARES,
                     MailObjects.sharedWith(reads, account.id()).stream()
                             .collect(Collectors.toMap(AccountAccess::name, AccountAccess::isReadOnly)));
             access.put("the quota", account.storage().quota());

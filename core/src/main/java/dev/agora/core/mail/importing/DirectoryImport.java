@@ -183,6 +183,10 @@ public final class DirectoryImport {
         Collection<Taken> taken = importAccounts(source, store, since, sinceHere);
         deferral.set(false);
         lost.ifPresent(access -> taken.forEach(ids -> access.compare(ids.there, ids.here)));
+        if (own.isEmpty() && isBackup && !isWhole) { // The other site has gone on since an earlier run.
+            LostAccess later = new LostAccess(cluster, store, counts, true);
+            taken.stream().filter(Taken::wasCopiedBefore).forEach(ids -> later.compareMerged(ids.there, ids.here));
+        }
         if (isWhole) { // Before the mail too: whoever reviews the rights meanwhile must see them all.
             for (StoredAccount account : new SourceAccounts(store)) {
                 new AccountDetails(cluster, store, account, counts)
@@ -213,7 +217,7 @@ public final class DirectoryImport {
     }
 
     /** The ids of an account in the source and in the cluster. */
-    private record Taken(AccountId there, AccountId here) {}
+    private record Taken(AccountId there, AccountId here, boolean wasCopiedBefore) {}
 
     /** Returns the accounts that were taken, in the order of their addresses. */
     private Collection<Taken> importAccounts(UnusedReplica source, Store store, Position since, Position sinceHere)
@@ -230,9 +234,10 @@ public final class DirectoryImport {
                         && !owners.isOfAnotherUser(account, here -> ImportMark.origin(cluster, source.cluster(), here))
                         && !owners.divertsMail(account.address(), store)
                         && (!isWhole || owners.mayRestore(account, mark))) {
+                    boolean wasCopied = restored(source, account).isPresent();
                     steps.add(() -> taken.put(
                             account.address(),
-                            new Taken(account.id(), importAccount(source.cluster(), store, account, mark))));
+                            new Taken(account.id(), importAccount(source.cluster(), store, account, mark), wasCopied)));
                 }
             }
         }

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Names the passwords, bans, rights and deletions of accounts that a cluster has lost. {@link DirectoryImport} repeats none of them, and none must be lost
  * without a word. Blocks.
  *
- * @param source a store with changes that the cluster once had
+ * @param source a store with changes that the cluster once had, or that another site has made since its last import
  * @param isLeftOut whether each of them counts as left out; else it is only logged
  */
 record LostAccess(MessageImport.Target cluster, Store source, ImportCounts counts, boolean isLeftOut) {
@@ -20,12 +20,16 @@ record LostAccess(MessageImport.Target cluster, Store source, ImportCounts count
 
     /** Names what differs between an account of the source and the same one in the cluster. */
     void compare(AccountId there, AccountId here) {
+        compare(there, here, true);
+    }
+
+    private void compare(AccountId there, AccountId here, boolean withRights) {
         StoredAccount account = new SourceAccounts(source).get(there);
         AccountDetails details = new AccountDetails(cluster, source, account, counts);
         try {
             cluster.store()
                     .read(reads -> reads.account(here))
-                    .flatMap(details::otherAccess)
+                    .flatMap(present -> details.otherAccess(present, withRights))
                     .ifPresent(
                             other -> tell(
                                     other,
@@ -33,6 +37,12 @@ record LostAccess(MessageImport.Target cluster, Store source, ImportCounts count
         } catch (StoreException failed) { // The mail is wanted all the same.
             log.warn("the rights of {} cannot be compared: {}", account.address(), failed.getMessage());
         }
+    }
+
+    /** Names what differs for an account that a merge has made, and so without role and shares; and the aliases that nobody has here. */
+    void compareMerged(AccountId there, AccountId here) {
+        compare(there, here, false);
+        new AccountDetails(cluster, source, new SourceAccounts(source).get(there), counts).tellOfLackingAliases();
     }
 
     /** Names the accounts that both had when they parted, and that only the cluster still has. */

@@ -284,11 +284,13 @@ final class Backups {
     JsonNode take(JsonNode arguments, PartChannel client) throws AdminException, IOException {
         ClusterId cluster = own();
         ClusterId theirs = cluster(arguments);
-        requireSameKey(arguments, theirs, cluster);
         requireKnownFormat(arguments.path("format").asInt());
         begin();
         try {
             boolean isWhole = parts.imports.mayRestore(theirs);
+            if (isWhole || theirs.equals(cluster)) { // Another site has another key, and a merge opens no secret.
+                requireSameKey(arguments, theirs, cluster);
+            }
             if (!isWhole && !arguments.path("merge").asBoolean()) {
                 requireOwnBackup(theirs, cluster);
             }

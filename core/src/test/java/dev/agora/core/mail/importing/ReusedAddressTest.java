@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,6 +162,24 @@ class ReusedAddressTest {
             kept.write(new Command.SetPassword("eve@example.org", "a third hash"));
 
             assertThat(run(kept, "second", Optional.of(kept.store.history()))).contains(" 1 messages stored");
+        }
+    }
+
+    @Test
+    void namesWhatAnotherSiteHasChangedSinceTheFirstMerge() throws Exception {
+        UnusedReplica site = new UnusedReplica(home.resolve("old"), new ClusterId(1, 2), Optional.empty());
+        try (SingleNodeMail fresh = open("fresh")) {
+            Callable<String> merge = () -> new DirectoryImport(fresh.importTarget(), Progress.NONE)
+                    .ofBackup()
+                    .run(site, Optional.empty());
+            merge.call();
+            assertThat(merge.call()).doesNotContain("left out");
+            try (SingleNodeMail old = open("old")) {
+                old.write(new Command.SetEnabled(ANN, false));
+                old.write(new Command.SetAlias(ANN, "ops@example.org", true));
+            }
+
+            assertThat(merge.call()).contains("2 left out");
         }
     }
 

@@ -196,6 +196,11 @@ class BackupsIT {
             assertThat(command.err()).contains("0".repeat(31) + "1", "0".repeat(31) + "2", "cluster.key");
             boolean hasAccounts = target.mail.store.read(reads -> reads.hasAccounts());
             assertThat(hasAccounts).isFalse();
+
+            target.mail.write(new Command.CreateAccount("own@example.org", "hash"));
+            assertThat(run("restore", "saved", "--data.path=data/target")).isEqualTo(ExitCode.FAILURE);
+            assertThat(run("restore", "saved", "--merge", "--data.path=data/target"))
+                    .isZero();
         }
     }
 
