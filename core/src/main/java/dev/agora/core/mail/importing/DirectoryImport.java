@@ -122,7 +122,8 @@ public final class DirectoryImport {
         try (RocksStore store =
                 RocksStore.open(source.folder().resolve(DataDirectory.STORE), (account, types, position) -> {})) {
             applyLog(source, store, own);
-            long common = own.map(history -> history.common(store.history())).orElse(0L);
+            long common =
+                    own.map(history -> history.beforeChangesOf(store.history())).orElse(0L);
             if (!takesAnyAge
                     && own.filter(history -> history.hasForgotten(store.history()))
                             .isPresent()) {

@@ -31,7 +31,7 @@ record RememberedIds(MessageImport.Target cluster, RocksStore source) {
     }
 
     private void compareAndRenew(History own) throws IOException {
-        long common = own.common(source.history());
+        long common = own.beforeChangesOf(source.history());
         if (common == source.history().lastIndex()) {
             return;
         }

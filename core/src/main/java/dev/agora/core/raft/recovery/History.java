@@ -29,6 +29,10 @@ public record History(List<Run> runs, long lastIndex) {
 
     /** Entries of one term of one epoch, from {@code firstIndex} on; {@code digest} is that of the first one with commands. */
     public record Run(long firstIndex, long epoch, long term, long digest) {
+        private boolean hasDigest() {
+            return digest != NO_DIGEST;
+        }
+
         private Office office() {
             return new Office(epoch, term);
         }
@@ -72,6 +76,21 @@ public record History(List<Run> runs, long lastIndex) {
         return 0;
     }
 
+    /**
+     * The entry behind which an import takes the changes of {@code source}: {@link #common}, or the one before a run that has commands only there.
+     * Nothing tells where in that run they begin, and it has none here.
+     */
+    public long beforeChangesOf(History source) {
+        long common = common(source);
+        return runAt(common)
+                .filter(own -> !own.hasDigest()
+                        && source.runAt(common).filter(Run::hasDigest).isPresent())
+                // Before log format 15, commands left no digest.
+                .filter(own -> runs.subList(0, runs.indexOf(own)).stream().anyMatch(Run::hasDigest))
+                .map(own -> own.firstIndex - 1)
+                .orElse(common);
+    }
+
     /** Where the first run begins that has other entries in the two replicas, though Raft takes them for the same. */
     public OptionalLong fork(History other) {
         Map<Office, Run> theirs = other.byOffice();
@@ -86,7 +105,7 @@ public record History(List<Run> runs, long lastIndex) {
 
     /** Whether this replica has only Raft's own entries in all places of the other's run, which has commands. */
     private boolean lacksCommandsOf(Run own, History other, Run theirs) {
-        return own.digest == NO_DIGEST && theirs.digest != NO_DIGEST && endOf(own) >= other.endOf(theirs);
+        return !own.hasDigest() && theirs.hasDigest() && endOf(own) >= other.endOf(theirs);
     }
 
     /** Whether this replica is known to have entries that the other lacks. It is not known when the other has forgotten all runs of this one. */
@@ -139,7 +158,9 @@ public record History(List<Run> runs, long lastIndex) {
         long[] numbers = Stream.of(tip.split(":")).mapToLong(Long::parseLong).toArray();
         Run theirs = new Run(numbers[1], numbers[2], numbers[3], numbers[4]);
         return runAt(numbers[0])
-                .filter(own -> !own.office().equals(theirs.office()) || own.contradicts(theirs))
+                .filter(own -> !own.office().equals(theirs.office())
+                        || own.contradicts(theirs)
+                        || (!own.hasDigest() && theirs.hasDigest()))
                 .isPresent();
     }
 

@@ -66,6 +66,23 @@ class HistoryTest {
 
         assertThat(one.fork(other)).isEqualTo(other.fork(one)).hasValue(50);
         assertThat(one.common(other)).isEqualTo(49);
+        assertThat(other.contradicts(elected.with(51, 0, 2, () -> 1).tip())).isTrue();
+        assertThat(one.contradicts(elected.tip())).isFalse();
+    }
+
+    @Test
+    void importsAllOfALongerTermThatHasCommandsOnlyInTheSource() {
+        Run quiet = new Run(50, 0, 2, History.NO_DIGEST);
+        Run next = new Run(53, 0, 3, 4);
+        History source = new History(List.of(FIRST, SECOND), 55);
+
+        assertThat(new History(List.of(FIRST, quiet, next), 60).beforeChangesOf(source))
+                .isEqualTo(49);
+        assertThat(new History(List.of(FIRST, SECOND, next), 60).beforeChangesOf(source))
+                .isEqualTo(52);
+        assertThat(new History(List.of(quiet, next), 60).beforeChangesOf(source))
+                .as("perhaps from before digests")
+                .isEqualTo(52);
     }
 
     @Test
