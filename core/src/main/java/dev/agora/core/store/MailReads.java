@@ -89,6 +89,11 @@ public final class MailReads {
         return state.find(Table.ACCOUNTS, Keys.account(id)).map(row -> RowCodec.account(id, row));
     }
 
+    /** A part of each account with one of these ids, in their order. */
+    public <T> List<T> ofAccounts(List<AccountId> ids, Function<StoredAccount, T> part) {
+        return state.findAll(Table.ACCOUNTS, ids, Keys::account, (id, row) -> part.apply(RowCodec.account(id, row)));
+    }
+
     /** An account by its address or an alias, in lower case. */
     public Optional<StoredAccount> account(String address) {
         return state.find(Table.ADDRESSES, Keys.text(address)).flatMap(id -> account(new AccountId(Keys.number(id))));
@@ -143,6 +148,13 @@ public final class MailReads {
     /** The messages of an account. */
     public MessageReads messages(AccountId account) {
         return new MessageReads(state, account);
+    }
+
+    /** The mailboxes with these ids, in their order, without their keywords. */
+    public List<StoredMailbox> mailboxes(AccountId account, List<MailboxId> ids) {
+        return state.findAll(Table.MAILBOXES, ids, id -> Keys.mailbox(account, id), RowCodec::listedMailbox).stream()
+                .filter(mailbox -> !mailbox.isDropped())
+                .toList();
     }
 
     /** A mailbox by id. */
@@ -331,6 +343,15 @@ public final class MailReads {
         byte[] key = Keys.object(account, kind, id);
         byte[] row = id == 0 ? null : state.get(Table.OBJECTS, key);
         return row == null ? Optional.empty() : Optional.of(ObjectCodec.object(key, row));
+    }
+
+    /** The accounts that have the {@link ObjectChange#ONLY} object of a kind. */
+    public List<AccountId> accountsWithOnly(ObjectKind kind) {
+        return state.findAll(
+                Table.OBJECTS,
+                ofEachAccount(StoredAccount::id),
+                id -> Keys.object(id, kind, ObjectChange.ONLY),
+                (id, _) -> id);
     }
 
     /** Objects of a type that changed after a position, in the order of their last change; at most {@code most}. */

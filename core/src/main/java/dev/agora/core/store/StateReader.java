@@ -6,10 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the state as of one moment. Keys are ordered as unsigned bytes. Arrays handed out belong to the caller, who must not change them. */
 public interface StateReader {
+    /** Rows that {@link #findAll} holds at once. */
+    int PORTION = 100;
+
     /** The value of a key, null when absent. */
     byte @Nullable [] get(Table table, byte[] key);
 
@@ -29,6 +33,22 @@ public interface StateReader {
         List<byte @Nullable []> values = new ArrayList<>(keys.size());
         keys.forEach(key -> values.add(get(table, key)));
         return values;
+    }
+
+    /** What {@code decode} makes of the rows of those ids that have one, in their order. They are read in portions, for each read of a front end is a round trip. */
+    default <K, T> List<T> findAll(Table table, List<K> ids, Function<K, byte[]> key, BiFunction<K, byte[], T> decode) {
+        List<T> found = new ArrayList<>();
+        for (int from = 0; from < ids.size(); from += PORTION) {
+            List<K> some = ids.subList(from, Math.min(ids.size(), from + PORTION));
+            List<byte @Nullable []> rows = getAll(table, some.stream().map(key).toList());
+            for (int index = 0; index < some.size(); index++) {
+                byte[] row = rows.get(index);
+                if (row != null) {
+                    found.add(decode.apply(some.get(index), row));
+                }
+            }
+        }
+        return found;
     }
 
     /** Visits rows with {@code from <= key < to} in ascending order until the visitor returns false. */

@@ -111,6 +111,13 @@ public final class AccountView {
         return reads.mailboxes(account.id()).stream().map(AccountView::mailbox).toList();
     }
 
+    /** The mailboxes with these ids, in their order; those that are not there are left out. */
+    public List<MailboxObject> mailboxes(List<MailboxId> ids) {
+        return reads.mailboxes(account.id(), ids).stream()
+                .map(AccountView::mailbox)
+                .toList();
+    }
+
     /** One mailbox. */
     public Optional<MailboxObject> mailbox(MailboxId id) {
         return reads.mailbox(account.id(), id).map(AccountView::mailbox);

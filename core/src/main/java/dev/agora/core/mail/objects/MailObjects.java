@@ -89,13 +89,14 @@ public final class MailObjects {
 
     /** The accounts that others share with a user, each once. Commands at the same time or a restore may have left two rows; the lesser right holds. */
     public static List<AccountAccess> sharedWith(MailReads reads, AccountId user) {
-        Map<AccountId, AccountAccess> shares = new LinkedHashMap<>();
+        Map<AccountId, Boolean> isReadOnly = new LinkedHashMap<>();
         reads.objects(user, ObjectKind.SHARED_ACCOUNT).stream()
                 .map(stored -> SharedAccount.decode(stored.value()))
-                .flatMap(shared -> reads.account(shared.owner()).stream()
-                        .map(owner -> new AccountAccess(owner.id(), owner.address(), false, shared.isReadOnly())))
-                .forEach(share -> shares.merge(share.account(), share, (one, other) -> one.isReadOnly() ? one : other));
-        return List.copyOf(shares.values());
+                .forEach(shared -> isReadOnly.merge(shared.owner(), shared.isReadOnly(), Boolean::logicalOr));
+        return reads.ofAccounts(
+                List.copyOf(isReadOnly.keySet()),
+                owner -> new AccountAccess(
+                        owner.id(), owner.address(), false, isReadOnly.getOrDefault(owner.id(), true)));
     }
 
     /** A message's bytes; those of a large one are not loaded. Waits a while when they are fetched from another node. */

@@ -8,10 +8,12 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.Paging;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Listing;
+import dev.agora.core.model.ObjectKind;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.security.ReplicatedAccounts.Account;
 import dev.agora.core.security.ReplicatedAccounts.Sharing;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,17 +31,10 @@ record AccountList(ReplicatedAccounts accounts) {
 
     /** The address of the first administrator who may log in, as far as this node knows. */
     Optional<String> firstAdministrator() {
-        Optional<String> from = Optional.of("");
-        while (from.isPresent()) {
-            Listing<Account> page = accounts.list(Listing.Request.FIRST.at(from.get()));
-            for (Account account : page.rows()) {
-                if (account.role() == AdminRole.ADMIN && !account.isDisabled()) {
-                    return Optional.of(account.address());
-                }
-            }
-            from = page.next();
-        }
-        return Optional.empty();
+        return accounts.byIds(accounts.store().read(reads -> reads.accountsWithOnly(ObjectKind.ADMIN_ROLE))).stream()
+                .filter(account -> account.role() == AdminRole.ADMIN && !account.isDisabled())
+                .map(Account::address)
+                .min(Comparator.naturalOrder());
     }
 
     private Listing<Account> page(JsonNode arguments) throws AdminException {

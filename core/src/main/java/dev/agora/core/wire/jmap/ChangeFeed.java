@@ -15,12 +15,16 @@ import dev.agora.core.wire.jmap.call.ChangeTypes.Wanted;
 import dev.agora.core.wire.jmap.call.User;
 import dev.agora.core.wire.jmap.push.PushMethods;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +33,10 @@ import org.jspecify.annotations.Nullable;
  * merged until the throttle allows the next push (RFC 8620 §7.3). Confined to its connection but for {@link #hear}.
  */
 final class ChangeFeed implements AutoCloseable {
-    /** As much as the head of a request takes. A longer mark counts as unknown. */
+    /** As much as the head of a request takes. With a longer mark the client is told of everything. */
     private static final int LONGEST_MARK = 32 * 1024;
+
+    private static final Pattern PART_OF_MARK = Pattern.compile("([^.]+)\\.([0-9]{1,18})");
 
     /** A guest of a shared account cannot read these. */
     private static final Set<ChangeType> OWNERS_ONLY =
@@ -91,23 +97,29 @@ final class ChangeFeed implements AutoCloseable {
         this.wanted = wanted;
         this.taker = taker;
         this.lastSent = parts.ticker.nanos() - parts.throttle.toNanos();
+        var known = positions(mark);
         this.accounts = parts.mail.accounts(user.account()).stream()
                 .map(AccountAccess::account)
                 .map(account -> new Followed(
-                        account, session.watch(account, wanted.types(), this::hear), position(account, mark)))
+                        account,
+                        session.watch(account, wanted.types(), this::hear),
+                        known.apply(account).orElse(null)))
                 .toList();
     }
 
-    /** A mark is the accounts and their positions, {@code a1.700,a2.650}. */
-    static @Nullable Position position(AccountId account, String mark) {
-        String prefix = Ids.of(account) + ".";
-        return Arrays.stream((mark.length() <= LONGEST_MARK ? mark : "").split(","))
-                .filter(part -> part.startsWith(prefix))
-                .map(part -> part.substring(prefix.length()))
-                .filter(position -> position.matches("[0-9]{1,18}"))
-                .map(position -> new Position(Long.parseLong(position)))
-                .findFirst()
-                .orElse(null);
+    /** What a client with this mark knows of each account; empty for an account that it does not name. A mark is the accounts and their positions, {@code a1.700,a2.650}. */
+    static Function<AccountId, Optional<Position>> positions(String mark) {
+        if (mark.length() > LONGEST_MARK) {
+            return _ -> Optional.of(Position.NONE);
+        }
+        Map<String, Position> known = new HashMap<>();
+        for (String part : mark.split(",", -1)) {
+            Matcher named = PART_OF_MARK.matcher(part);
+            if (named.matches()) {
+                known.putIfAbsent(named.group(1), new Position(Long.parseLong(named.group(2))));
+            }
+        }
+        return account -> Optional.ofNullable(known.get(Ids.of(account)));
     }
 
     /** An account, and the states that the client last received for it. Confined to the connection. */
@@ -116,6 +128,9 @@ final class ChangeFeed implements AutoCloseable {
         private final Sessions.Watch watch;
         private final Map<ChangeType, Position> told = new EnumMap<>(ChangeType.class);
         private long reached;
+
+        /** Whether it may have news. Only then it is read, for a user may have a thousand accounts. */
+        private boolean isDue = true;
 
         Followed(AccountId account, Sessions.Watch watch, @Nullable Position known) {
             this.account = account;
@@ -129,7 +144,10 @@ final class ChangeFeed implements AutoCloseable {
 
         /** What changed since the last time. */
         Map<ChangeType, Position> news() {
-            var _ = watch.rearm();
+            isDue |= watch.rearm();
+            if (!isDue) {
+                return Map.of();
+            }
             Map<ChangeType, Position> changed = new EnumMap<>(ChangeType.class);
             states().forEach((type, position) -> {
                 if (position.isAfter(told.getOrDefault(type, Position.NONE))) {
@@ -138,6 +156,7 @@ final class ChangeFeed implements AutoCloseable {
                 }
                 reached = Math.max(reached, position.value());
             });
+            isDue = false;
             return changed;
         }
 
@@ -179,14 +198,16 @@ final class ChangeFeed implements AutoCloseable {
         Map<AccountId, Map<ChangeType, Position>> changed = new LinkedHashMap<>();
         for (Followed followed : accounts) {
             Map<ChangeType, Position> news = followed.news();
-            if (!news.isEmpty() && mayUse(followed.account)) {
+            if (!news.isEmpty()) {
                 changed.put(followed.account, news);
             }
         }
+        Set<AccountId> usable = changed.isEmpty() ? Set.of() : usable();
+        changed.keySet().retainAll(usable);
         if (!changed.isEmpty() && !isClosed) {
             lastSent = parts.ticker.nanos();
             String mark = accounts.stream()
-                    .filter(followed -> mayUse(followed.account))
+                    .filter(followed -> usable.contains(followed.account))
                     .map(followed -> Ids.of(followed.account) + "." + followed.reached)
                     .collect(Collectors.joining(","));
             taker.changed(PushMethods.change(parts.mail, changed, wanted), mark);
@@ -194,10 +215,10 @@ final class ChangeFeed implements AutoCloseable {
     }
 
     /** An account may have ceased to be shared since the feed began. */
-    private boolean mayUse(AccountId account) {
-        return account.equals(user)
-                || parts.mail.accounts(user).stream()
-                        .anyMatch(access -> access.account().equals(account));
+    private Set<AccountId> usable() {
+        return accounts.size() == 1
+                ? Set.of(user)
+                : parts.mail.accounts(user).stream().map(AccountAccess::account).collect(Collectors.toSet());
     }
 
     @Override

@@ -20,6 +20,8 @@ import dev.agora.core.wire.jmap.email.EmailMethods;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 
 /** Builds the JMAP Session object: a user's accounts, capabilities and URLs (RFC 8620 §2). Immutable. */
 record SessionResource(JmapConfig settings, MailObjects mail, WebPushKey pushKey, AccessTokens tokens) {
@@ -28,8 +30,8 @@ record SessionResource(JmapConfig settings, MailObjects mail, WebPushKey pushKey
 
     /** The session object. Its state does not depend on URLs, so a client that is led to another node need not fetch it anew. The tokens in its URLs end after {@code validity}. */
     ObjectNode of(User user, HttpRequest request, Duration validity) {
-        ObjectNode session = contents(user);
-        String state = state(session);
+        List<AccountAccess> usable = mail.accounts(user.account());
+        ObjectNode session = contents(user, usable);
         String place = settings.url()
                 .map(URI::toString)
                 .orElseGet(() -> "https://" + request.field("Host").orElse(""));
@@ -43,7 +45,7 @@ record SessionResource(JmapConfig settings, MailObjects mail, WebPushKey pushKey
                         "eventSourceUrl",
                         url + "eventsource/?types={types}&closeafter={closeafter}&ping={ping}&"
                                 + token(user, AccessTokens.Use.LINK, validity))
-                .put("state", state);
+                .put("state", state(user, usable));
     }
 
     /** Browsers cannot say who asks when they open a WebSocket or an event source, so the URL does. */
@@ -53,15 +55,25 @@ record SessionResource(JmapConfig settings, MailObjects mail, WebPushKey pushKey
 
     /** The session's state, which every response names. */
     String state(User user) {
-        return state(contents(user));
+        return state(user, mail.accounts(user.account()));
     }
 
-    private static String state(ObjectNode contents) {
-        return Integer.toHexString(Arrays.hashCode(Json.write(contents)));
+    /** Shared accounts differ only in id, name and rights. Their capabilities would be megabytes to write for each request. */
+    private String state(User user, List<AccountAccess> usable) {
+        int hash = Arrays.hashCode(
+                Json.write(contents(user, usable.stream().limit(1).toList())));
+        for (AccountAccess shared : usable.stream().skip(1).toList()) {
+            hash = 31 * hash + Objects.hash(shared.account().value(), shared.name(), shared.isReadOnly());
+        }
+        return Integer.toHexString(hash);
     }
 
-    private ObjectNode contents(User user) {
-        ObjectNode session = Json.object().put("username", user.name());
+    private ObjectNode contents(User user, List<AccountAccess> usable) {
+        // A WebSocket keeps the name of its login, and the account may have been renamed since.
+        ObjectNode session = Json.object()
+                .put(
+                        "username",
+                        usable.isEmpty() ? user.name() : usable.getFirst().name());
         ObjectNode capabilities = session.putObject("capabilities");
         for (Capability capability : Capability.values()) {
             capabilities.set(
@@ -75,7 +87,7 @@ record SessionResource(JmapConfig settings, MailObjects mail, WebPushKey pushKey
         }
         ObjectNode accounts = session.putObject("accounts");
         ObjectNode primary = session.putObject("primaryAccounts");
-        for (AccountAccess access : mail.accounts(user.account())) {
+        for (AccountAccess access : usable) {
             ObjectNode account = accounts.putObject(Ids.of(access.account()))
                     .put("name", access.name())
                     .put("isPersonal", access.isPersonal())

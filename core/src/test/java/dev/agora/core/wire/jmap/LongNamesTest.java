@@ -31,10 +31,10 @@ final class LongNamesTest {
     }
 
     @Test
-    void takesALongMarkForUnknown() {
-        assertThat(ChangeFeed.position(new AccountId(1), "a,a1.7")).isEqualTo(new Position(7));
-        assertThat(ChangeFeed.position(new AccountId(1), "a,".repeat(PARTS) + "a1.7"))
-                .isNull();
+    void takesALongMarkForOneThatKnowsNothing() {
+        assertThat(ChangeFeed.positions("a,a1.7").apply(new AccountId(1))).contains(new Position(7));
+        assertThat(ChangeFeed.positions("a,".repeat(PARTS) + "a1.7").apply(new AccountId(1)))
+                .contains(Position.NONE);
     }
 
     private static void assertCheap(Runnable work) {

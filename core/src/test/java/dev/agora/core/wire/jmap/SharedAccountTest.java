@@ -138,6 +138,21 @@ final class SharedAccountTest extends OnJmapNode {
     }
 
     @Test
+    void changesTheSessionsStateWithEachRight() throws IOException {
+        List<String> states = new ArrayList<>();
+        for (Sharing sharing : Sharing.values()) {
+            if (sharing != Sharing.NONE) {
+                share(sharing);
+            }
+            states.add(session().path("state").asText());
+            assertThat(new String(node.post("{\"using\":[],\"methodCalls\":[]}").body(), StandardCharsets.UTF_8))
+                    .contains("\"sessionState\":\"" + states.getLast());
+        }
+
+        assertThat(states).doesNotHaveDuplicates();
+    }
+
+    @Test
     void pushesNothingToAGuestThatOnlyTheOwnerReads() throws IOException {
         share(Sharing.READ);
         var stream = node.send(node.request("/jmap/eventsource/?closeafter=state&ping=0"), BodyHandlers.ofLines());

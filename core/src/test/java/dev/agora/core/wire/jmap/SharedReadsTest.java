@@ -3,6 +3,10 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.mail.objects.SharedAccount;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ObjectChange;
+import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.store.MailReads;
@@ -10,6 +14,7 @@ import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -179,5 +184,23 @@ final class SharedReadsTest extends OnJmapNode {
         JsonNode answer = node.call(method, arguments);
         assertThat(node.node.counted.takeCalls()).isLessThan(MESSAGES / 10);
         return answer;
+    }
+
+    @Test
+    void readsManyMailboxesAndSharedAccountsAtOnce() throws IOException {
+        node.node.writeMany(50, number -> new Command.CreateMailbox(node.account, "box" + number));
+        node.node.writeMany(50, number -> new Command.CreateAccount(number + "@example.org", "hash"));
+        List<ObjectChange> shares = IntStream.rangeClosed(2, 51)
+                .mapToObj(owner ->
+                        new ObjectChange(0, Optional.of(new SharedAccount(new AccountId(owner), true).encode())))
+                .toList();
+        node.node.write(new Command.SetObjects(node.account, ObjectKind.SHARED_ACCOUNT, shares));
+        List<String> ids =
+                IntStream.rangeClosed(1, 50).mapToObj("'m%d'"::formatted).toList();
+        var _ = node.node.counted.takeCalls();
+
+        assertThat(node.call("Mailbox/get", "{'ids':" + ids + "}").path("list")).hasSize(50);
+
+        assertThat(node.node.counted.takeCalls()).isLessThan(20);
     }
 }

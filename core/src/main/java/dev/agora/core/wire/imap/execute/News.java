@@ -6,6 +6,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.imap.command.EventGroup;
@@ -78,6 +79,9 @@ final class News {
 
     /** Comes between commands. */
     private void changed() {
+        if (notifications != null) { // Each change has it read all mailboxes.
+            Turns.takeFor(client.account());
+        }
         if (itemsOfArrivals().isEmpty()) {
             tellUnasked();
         } else {

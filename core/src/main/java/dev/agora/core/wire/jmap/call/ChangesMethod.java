@@ -10,9 +10,12 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 
 /** A {@code /changes} method (RFC 8620 §5.2). */
 public record ChangesMethod(ChangeType type, Ids ids) implements JmapMethod.Answer {
+    private static final int MAILBOXES_AT_ONCE = 100;
+
     /** Of one page, which is counted only when it is whole. */
     private static final long MOST = 10_000;
 
@@ -67,7 +70,9 @@ public record ChangesMethod(ChangeType type, Ids ids) implements JmapMethod.Answ
                 && changes.destroyed().isEmpty()
                 && !changes.updated().isEmpty()
                 && changes.updated().stream()
-                        .flatMap(id -> view.mailbox(new MailboxId(id)).stream())
+                        .map(MailboxId::new)
+                        .gather(Gatherers.windowFixed(MAILBOXES_AT_ONCE))
+                        .flatMap(ids -> view.mailboxes(ids).stream())
                         .noneMatch(mailbox -> mailbox.changed().isAfter(since));
     }
 

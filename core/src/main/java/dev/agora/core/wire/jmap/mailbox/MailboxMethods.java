@@ -95,12 +95,11 @@ public final class MailboxMethods {
 
     /** The mailboxes with these ids, in ascending order of id. */
     private static List<MailboxObject> named(AccountView view, Collection<String> ids) {
-        return ids.stream()
+        return view.mailboxes(ids.stream()
                 .flatMapToLong(id -> Ids.MAILBOX.number(id).stream())
                 .sorted()
                 .mapToObj(MailboxId::new)
-                .flatMap(id -> view.mailbox(id).stream())
-                .toList();
+                .toList());
     }
 
     private static ObjectNode json(MailboxObject mailbox, boolean isReadOnly) {
