@@ -8,6 +8,7 @@ import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.store.command.Body;
 import java.io.IOException;
 import java.io.InputStream;
@@ -99,6 +100,7 @@ public final class Spool implements AutoCloseable {
     /** Adds bytes of another message, which need not be in memory. */
     public void write(Slice bytes) {
         for (int from = 0; from < bytes.size(); from += PIECE_BYTES) {
+            Turns.next();
             int count = Math.min(PIECE_BYTES, bytes.size() - from);
             write(ByteBuffer.wrap(bytes.toByteArray(from, count)), count);
         }
@@ -203,17 +205,20 @@ public final class Spool implements AutoCloseable {
 
     /** The header, as far as it lies within the first 64 KiB and can be read; also of a message that found no room. */
     public HeaderBlock header() {
-        return HeaderBlock.of(MessageBytes.of(flushed == 0 ? Arrays.copyOf(buffer, used) : firstPiece()));
+        return HeaderBlock.of(MessageBytes.of(firstPiece()));
     }
 
     /** Whether the header has a field, or cannot be read again. */
     public boolean mayHaveField(String name) {
-        byte[] first = flushed == 0 ? Arrays.copyOf(buffer, used) : firstPiece();
+        byte[] first = firstPiece();
         boolean isLost = first.length <= HEAD_BYTES && flushed > HEAD_BYTES;
         return isLost || HeaderBlock.of(MessageBytes.of(first)).value(name).isPresent();
     }
 
     private byte[] firstPiece() {
+        if (flushed == 0) {
+            return Arrays.copyOf(buffer, used);
+        }
         if (head.length > HEAD_BYTES || file == null) {
             return head;
         }

@@ -1,6 +1,7 @@
 package dev.agora.core.mime;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** The bytes of a message: an array, and behind it a view of a file that is not loaded. Nobody changes them. Safe for all threads. */
 public final class MessageBytes extends ByteSource {
@@ -56,6 +57,15 @@ public final class MessageBytes extends ByteSource {
         if (fromHead < count) {
             tail.get(from + fromHead - head.length, target, offset + fromHead, count - fromHead);
         }
+    }
+
+    /** The bytes from {@code from} to before {@code to}. Those of a file are not copied. */
+    MessageBytes range(int from, int to) {
+        int inHead = Math.min(from, head.length);
+        int inTail = Math.max(0, from - head.length);
+        return new MessageBytes(
+                Arrays.copyOfRange(head, inHead, Math.min(to, head.length)),
+                tail.slice(inTail, Math.max(0, to - head.length) - inTail));
     }
 
     /** Whether all of it is in memory. */

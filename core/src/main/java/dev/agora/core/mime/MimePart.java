@@ -1,5 +1,6 @@
 package dev.agora.core.mime;
 
+import dev.agora.core.runtime.Turns;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,9 +74,14 @@ public final class MimePart {
 
     /** Earlier versions stored the encoded size of an enclosed message, and their summaries stay (ADR 68). */
     private int decodedOctets() {
-        return structure.embedded().isPresent()
-                ? TransferEncoding.decodedOctets(structure.labels().encoding(), body())
-                : structure.decodedOctets();
+        String encoding = structure.labels().encoding();
+        if (structure.embedded().isEmpty()) {
+            return structure.decodedOctets();
+        }
+        // No octet may come of megabytes of line breaks, so no limit on sizes bounds this.
+        return TransferEncoding.changesOctets(encoding)
+                ? Turns.whole(() -> TransferEncoding.decodedOctets(encoding, body()))
+                : body().size();
     }
 
     /** The first {@code most} octets of the body with its transfer encoding removed; empty when that is unknown. */

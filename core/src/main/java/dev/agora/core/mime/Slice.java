@@ -2,6 +2,7 @@ package dev.agora.core.mime;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** Octets of a message without a copy of them: a range of bytes that nobody changes. */
 public final class Slice {
@@ -49,6 +50,11 @@ public final class Slice {
             throw new IllegalStateException("the octets are not in memory");
         }
         return message.view(start, size());
+    }
+
+    /** The octets as a message of their own; empty when they are decoded while they are read, and so need a copy for that. */
+    public Optional<MessageBytes> asMessage() {
+        return bytes instanceof MessageBytes message ? Optional.of(message.range(start, end)) : Optional.empty();
     }
 
     /** The first octets, at most {@code most}. */

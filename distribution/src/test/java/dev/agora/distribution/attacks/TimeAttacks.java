@@ -4,6 +4,7 @@ import static dev.agora.distribution.attacks.Attacker.UTF8;
 import static dev.agora.distribution.attacks.Attacker.joined;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -53,6 +54,14 @@ final class TimeAttacks {
                     "soft-breaks",
                     "16 sessions fetch one octet that stands behind 40 MB of line breaks",
                     TimeAttacks::softBreaks),
+            new Attack(
+                    "enclosed-breaks",
+                    "16 drafts with 30 parts, each an enclosed message that is 40 MB of line breaks",
+                    TimeAttacks::enclosedBreaks),
+            new Attack(
+                    "repeated-text",
+                    "16 clients write drafts with 1,000 parts that name one text of 50,000 lines",
+                    TimeAttacks::repeatedText),
             new Attack(
                     "empty-html",
                     "from anybody: 16 mails with 10 MB of HTML that shows nothing",
@@ -140,6 +149,30 @@ final class TimeAttacks {
 
     private static void fetchTen(Attacker attacker, IntFunction<String> item) throws Exception {
         attacker.repeat(AT_ONCE, "FETCH 1 (" + String.join(" ", Attacker.listOf(10, item)) + ")");
+    }
+
+    private static void enclosedBreaks(Attacker attacker) throws Exception {
+        String header =
+                "MIME-Version: 1.0\r\nContent-Type: message/rfc822\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n";
+        attacker.append("", header + "=\r\n".repeat(13_000_000), 0);
+        String part = attacker.post(List.of(attacker.invocation("Email/get", Map.of("ids", List.of("e1")), "c")))
+                .requiredAt("/list/0/attachments/0/blobId")
+                .asText();
+        writeDrafts(attacker, Map.of("attachments", Collections.nCopies(30, Map.of("blobId", part))));
+    }
+
+    private static void repeatedText(Attacker attacker) throws Exception {
+        var parts = Map.of("type", "multipart/mixed", "subParts", Collections.nCopies(1_000, Map.of("partId", "t")));
+        writeDrafts(
+                attacker,
+                Map.of("bodyStructure", parts, "bodyValues", Map.of("t", Map.of("value", "\n".repeat(50_000)))));
+    }
+
+    private static void writeDrafts(Attacker attacker, Map<String, ?> content) throws InterruptedException {
+        Map<String, Object> draft = new HashMap<>(content);
+        draft.put("mailboxIds", Map.of("m1", true));
+        attacker.strike(
+                AT_ONCE, Integer.MAX_VALUE, _ -> attacker.call("Email/set", Map.of("create", Map.of("c", draft))));
     }
 
     private static void emptyHtml(Attacker attacker) throws Exception {

@@ -28,6 +28,10 @@ final class WriteAttacks {
             new Attack(
                     "wide-flags", "16 sessions flag 90 messages that are in 9,000 mailboxes", WriteAttacks::wideFlags),
             new Attack(
+                    "one-hash",
+                    "a session flags 512 messages whose sets of keywords have one hash code",
+                    WriteAttacks::oneHash),
+            new Attack(
                     "taken-role",
                     "16 sessions ask for a second trash, among 9,000 such mailboxes",
                     WriteAttacks::takenRole),
@@ -103,6 +107,18 @@ final class WriteAttacks {
             sessions.get(client).command("STORE 1:* +FLAGS.SILENT (f" + client + ")");
             return ok(sessions.get(client), "STORE 1:* -FLAGS.SILENT (f" + client + ")");
         });
+    }
+
+    /** In Java, {@code a~} and {@code b_} have the same hash code. */
+    private static void oneHash(Attacker attacker) throws Exception {
+        IntFunction<String> keyword =
+                number -> "k".repeat(200) + Attacker.joined(9, bit -> (number >> bit & 1) == 0 ? "a~" : "b_");
+        attacker.append(String.join(" ", listOf(126, number -> "k".repeat(200) + number)), "x", 9);
+        Imap session = attacker.imap();
+        for (int number = 0; number < 512; number++) {
+            session.command("STORE " + (number + 1) + " +FLAGS.SILENT (" + keyword.apply(number) + ")");
+        }
+        toggle(attacker, List.of(session));
     }
 
     private static void takenRole(Attacker attacker) throws Exception {

@@ -45,7 +45,7 @@ record BlobCopy(BlobAccess blobs) {
         // RFC 8620 §6.3 has notFound here; other servers and the test suite of jmap.io have the error of Email/set.
         Slice bytes =
                 blobs.openIntact(from, id).orElseThrow(() -> new MethodError("blobNotFound", "there is no blob " + id));
-        try (Spool content = context.mail().spool()) {
+        try (Spool content = context.mail().spoolToKeep()) {
             content.write(bytes);
             return BlobAccess.idOf(Results.require(context.mail().upload(to, content)));
         }

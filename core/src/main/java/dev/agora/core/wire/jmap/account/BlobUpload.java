@@ -38,6 +38,7 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
         ObjectNode notCreated = Json.object();
         ObjectNode left = Json.object().setAll(arguments.object("create"));
         while (!left.isEmpty()) {
+            Turns.next();
             String key = next(left);
             try {
                 ObjectNode made = create(account, left.remove(key), context);
@@ -73,7 +74,7 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
         if (!sources.isArray() || sources.size() > MOST_SOURCES) {
             throw MethodError.invalidProperties("data is a list of at most " + MOST_SOURCES + " sources", "data");
         }
-        try (Spool content = context.mail().spool()) {
+        try (Spool content = context.mail().spoolToKeep()) {
             for (JsonNode source : sources) {
                 Turns.next();
                 Slice bytes = bytes(account, source, context);

@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap.draft;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mime.Slice;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import java.util.ArrayList;
@@ -115,6 +116,7 @@ final class DraftBody {
         if (!(json instanceof ObjectNode part)) {
             throw MethodError.invalidProperties("a part is an object", path);
         }
+        Turns.next();
         try {
             return read(part, property);
         } catch (MethodError wrong) {

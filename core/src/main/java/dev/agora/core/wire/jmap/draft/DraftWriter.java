@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap.draft;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Turns;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,6 +28,7 @@ final class DraftWriter {
 
     /** Writes fields, then a part with its own. */
     void write(String fields, DraftPart part) {
+        Turns.next();
         try {
             // A multipart continues its last field with the boundary.
             text(fields + (part instanceof DraftPart.Multipart ? part.fields().stripTrailing() : part.fields()));
@@ -75,6 +77,7 @@ final class DraftWriter {
     private void stored(Slice bytes, boolean isMessage) throws IOException {
         encoding(isMessage ? "8bit" : "base64");
         for (int from = 0; from < bytes.size(); from += PIECE) {
+            Turns.next();
             byte[] piece = bytes.toByteArray(from, Math.min(PIECE, bytes.size() - from));
             if (!isMessage && from > 0) {
                 text("\r\n");

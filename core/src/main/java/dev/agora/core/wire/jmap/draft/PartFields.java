@@ -8,6 +8,7 @@ import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.header.HeaderProperty;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import org.apache.james.mime4j.codec.EncoderUtil;
@@ -177,7 +178,10 @@ final class PartFields {
                     || (octet >= 'a' && octet <= 'z')
                     || octet == '.'
                     || octet == '-';
-            piece.append(isLetter ? String.valueOf((char) octet) : String.format("%%%02X", octet & 0xFF));
+            piece.append(
+                    isLetter
+                            ? String.valueOf((char) octet)
+                            : "%" + HexFormat.of().withUpperCase().toHexDigits(octet));
             if (piece.length() >= LONGEST_PIECE) {
                 pieces.append(piece(name, count++, piece));
                 piece.setLength(0);

@@ -36,12 +36,15 @@ public final class BlobAccess {
     private final Cache<Parsed, PartStructure> parsed =
             Caches.builder().maximumSize(MOST_PARSED).softValues().build();
 
-    /** The copies of enclosed messages that somebody holds. A draft may name hundreds of their parts, and each would keep a file of its own. */
-    private final Cache<Parsed, MessageBytes> copies =
+    /** The decoded copies of enclosed messages that somebody holds. A draft may name hundreds of their parts, and each would keep a file of its own. */
+    private final Cache<Enclosed, MessageBytes> copies =
             Caches.builder().weakValues().build();
 
     /** Names a message whose structure is not stored: an upload, a message of very many parts, or an enclosed one. */
     private record Parsed(AccountId account, BlobName name, boolean isDamaged) {}
+
+    /** Names an enclosed message, whichever of the messages with these bytes leads to it. Two versions may number parts differently, hence the size. */
+    private record Enclosed(BlobId blob, List<Integer> parts, int octets, boolean isDamaged) {}
 
     /** The bytes of a blob, see {@link MessageRead.Found}. */
     public record Opened(Slice bytes, boolean isDamaged) {}
@@ -75,7 +78,7 @@ public final class BlobAccess {
         return BlobName.of(id)
                 .flatMap(name -> mail.read(account, view -> find(view, name))
                         .flatMap(Function.identity())
-                        .flatMap(found -> part(account, name, check.apply(found.read.get()), found.stored)));
+                        .flatMap(found -> part(account, name, check.apply(found.read.get()), found)));
     }
 
     /** As {@link #open}, for bytes that will be stored again: see {@link MessageRead#intact}. */
@@ -101,9 +104,13 @@ public final class BlobAccess {
     private Optional<Found> find(AccountView view, BlobName name) {
         if (name.email().isPresent()) {
             List<EmailObject> emails = view.emails(List.of(name.email().get()));
-            return emails.stream().findFirst().map(email -> new Found(() -> mail.bytes(email), stored(view, name)));
+            return emails.stream()
+                    .findFirst()
+                    .map(email -> new Found(email.source().blob(), () -> mail.bytes(email), stored(view, name)));
         }
-        return name.blob().filter(view::hasBlob).map(blob -> new Found(() -> mail.bytes(blob), stored(view, name)));
+        return name.blob()
+                .filter(view::hasBlob)
+                .map(blob -> new Found(blob, () -> mail.bytes(blob), stored(view, name)));
     }
 
     /** The tree by which {@code Email/get} numbered the parts. A later version may find other parts in the same bytes (ADR 68). */
@@ -121,7 +128,7 @@ public final class BlobAccess {
     }
 
     /** Bytes to be read once the view is left, and their structure if it is stored. */
-    private record Found(Supplier<MessageRead> read, Optional<PartStructure> stored) {}
+    private record Found(BlobId blob, Supplier<MessageRead> read, Optional<PartStructure> stored) {}
 
     /** The bytes of a message or blob; empty when it is gone. @throws MethodError when no node gives them now */
     static Optional<MessageBytes> bytes(MessageRead read) {
@@ -132,7 +139,7 @@ public final class BlobAccess {
         };
     }
 
-    private Optional<Opened> part(AccountId account, BlobName name, MessageRead read, Optional<PartStructure> stored) {
+    private Optional<Opened> part(AccountId account, BlobName name, MessageRead read, Found root) {
         MessageBytes bytes = bytes(read).orElse(null);
         if (bytes == null) {
             return Optional.empty();
@@ -142,8 +149,9 @@ public final class BlobAccess {
         Slice found = Slice.of(bytes);
         for (int depth = 0; depth < numbers.size(); depth++) {
             Parsed enclosing = new Parsed(account, name.first(depth), isDamaged);
-            MessageBytes message = depth == 0 ? bytes : enclosed(enclosing, found);
-            PartStructure whole = depth == 0 && stored.isPresent() ? stored.get() : parse(enclosing, message);
+            Enclosed copy = new Enclosed(root.blob, enclosing.name.parts(), found.size(), isDamaged);
+            MessageBytes message = depth == 0 ? bytes : enclosed(copy, found);
+            PartStructure whole = depth == 0 && root.stored.isPresent() ? root.stored.get() : parse(enclosing, message);
             MessageParts.Part part = new MessageParts(whole).part(numbers.get(depth));
             if (part == null || part.isMultipart()) {
                 return Optional.empty();
@@ -159,9 +167,9 @@ public final class BlobAccess {
         return Turns.whole(() -> parsed.get(name, _ -> parser.apply(message)));
     }
 
-    /** A part as a message of its own. A large one goes by way of a file, since a slow client may hold it for long. */
-    private MessageBytes enclosed(Parsed name, Slice part) {
-        MessageBytes held = copies.getIfPresent(name);
+    /** A part as a message of its own. A large one that is encoded goes by way of a file, since a slow client may hold it for long. */
+    private MessageBytes enclosed(Enclosed name, Slice part) {
+        MessageBytes held = part.asMessage().orElseGet(() -> copies.getIfPresent(name));
         if (held != null) {
             return held;
         }

@@ -66,7 +66,7 @@ final class EmailQueryChanges {
         Position state = ChangesMethod.State.since(since, run.view(), ChangeType.EMAIL, context);
         ObjectChanges changes = changes(run.view(), ChangeType.EMAIL, state);
         Set<Long> moved = moved(run, changes, state);
-        Set<Long> added = Set.copyOf(run.among(moved));
+        Set<Long> added = new HashSet<>(run.among(moved));
         Set<Long> removed = new TreeSet<>(moved);
         changes.created().forEach(removed::remove);
         removed.addAll(changes.returned());

@@ -124,7 +124,7 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
         Draft draft = Draft.of(
                 content, id -> blobs.openIntact(call.account(), call.context().id(id)), mostOctets);
         String name = call.context().user().name();
-        try (Spool message = call.context().mail().spool()) {
+        try (Spool message = call.context().mail().spoolToKeep()) {
             draft.write(message, sources.clock().instant(), DomainSpelling.plainDomain(name), sources.random());
             if (message.octets() > mostOctets) {
                 throw new MethodError("tooLarge", "a message has at most " + mostOctets + " octets");
@@ -135,7 +135,7 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
 
     /** Stores bytes as a new message, and returns what clients hear of it. */
     static ObjectNode store(SetCall call, Slice bytes, MailObjects.Placing placing) {
-        try (Spool message = call.context().mail().spool()) {
+        try (Spool message = call.context().mail().spoolToKeep()) {
             message.write(bytes);
             return store(call, message, placing);
         }

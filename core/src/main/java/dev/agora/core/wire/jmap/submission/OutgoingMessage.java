@@ -8,6 +8,7 @@ import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.model.LinearText;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.submission.Outgoing;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
@@ -86,12 +87,12 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
         if (HeaderForm.addresses(message.envelope().participants().from()).isEmpty()) {
             throw new MethodError("invalidEmail", "the message has no From").about("from");
         }
-        if (message.hasBinaryFile()) {
+        if (Turns.whole(message::hasBinaryFile)) {
             throw new MethodError(
                     "invalidEmail",
                     "a part has the transfer encoding binary, and would arrive damaged: attach it anew, or attach its message as application/octet-stream");
         }
-        require(call, authors(message), "forbiddenFrom");
+        require(call, Turns.whole(() -> authors(message)), "forbiddenFrom");
         String sender = given.has(MAIL_FROM)
                 ? given.path(MAIL_FROM).path(EMAIL).asText()
                 : identity.path(EMAIL).asText();

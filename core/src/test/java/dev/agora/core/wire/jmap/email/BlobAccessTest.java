@@ -15,11 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Parts of a blob whose structure is not stored. */
 final class BlobAccessTest {
@@ -48,17 +51,31 @@ final class BlobAccessTest {
     }
 
     /** A mapped file takes its room on the disk also when it is deleted. */
-    @Test
-    void keepsOneFileForAllPartsOfAnEnclosedMessage(@TempDir Path folder) throws IOException {
-        String message = "Content-Type: message/rfc822\r\n\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n"
+    @ParameterizedTest
+    @CsvSource({"7bit, 0", "base64, 1"})
+    void keepsAtMostOneFileForAllPartsOfAnEnclosedMessage(String encoding, int files, @TempDir Path folder)
+            throws IOException {
+        String inner = "Content-Type: multipart/mixed; boundary=b\r\n\r\n"
                 + ("--b\r\n\r\n" + "x".repeat(10_000) + "\r\n").repeat(20) + "--b--\r\n";
+        String message = "Content-Type: application/octet-stream\r\nContent-Transfer-Encoding: " + encoding + "\r\n\r\n"
+                + (files == 0
+                        ? inner
+                        : Base64.getMimeEncoder().encodeToString(inner.getBytes(StandardCharsets.US_ASCII)));
         try (SingleNodeMail node = new SingleNodeMail(folder)) {
-            List<Slice> parts = open(node, message, IntStream.range(2, 22).mapToObj(part -> "_1_" + part));
+            node.write(new Command.CreateAccount("anna@example.org", "hash"));
+            BlobAccess blobs = new BlobAccess(node.objects);
+            IntStream.range(0, 10).forEach(copy -> node.deliverWhole("anna+" + copy + "@example.org", message));
+            List<String> ofDeliveries = deletedButMapped(folder);
+            List<Slice> parts = new ArrayList<>();
+            for (int email = 1; email <= 10; email++) {
+                parts.add(blobs.open(new AccountId(1), "r" + email + "_1_2").orElseThrow());
+                parts.add(blobs.open(new AccountId(1), "r" + email + "_1_21").orElseThrow());
+            }
 
-            assertThat(Files.readAllLines(Path.of("/proc/self/maps")))
-                    .filteredOn(line -> line.contains(folder.toString()) && line.endsWith("(deleted)"))
-                    .hasSize(1);
-            assertThat(parts).allMatch(part -> part.size() == 10_000);
+            assertThat(deletedButMapped(folder))
+                    .filteredOn(line -> !ofDeliveries.contains(line))
+                    .hasSize(files);
+            assertThat(parts).allMatch(part -> part.toString().equals("x".repeat(10_000)));
         }
     }
 
@@ -72,6 +89,12 @@ final class BlobAccessTest {
             assertThat(part).hasToString("x");
             assertThat(part.isInMemory()).isFalse();
         }
+    }
+
+    private static List<String> deletedButMapped(Path folder) throws IOException {
+        return Files.readAllLines(Path.of("/proc/self/maps")).stream()
+                .filter(line -> line.contains(folder.toString()) && line.endsWith("(deleted)"))
+                .toList();
     }
 
     private static List<Slice> open(SingleNodeMail node, String message, Stream<String> parts) {
