@@ -40,6 +40,12 @@ final class AwaitedMoves {
         applied.whenApplied(account, move.position(), () -> reached(move));
     }
 
+    boolean isEmpty() {
+        synchronized (behind) {
+            return behind.isEmpty();
+        }
+    }
+
     private void reached(Move move) {
         @Nullable Move next;
         synchronized (behind) {

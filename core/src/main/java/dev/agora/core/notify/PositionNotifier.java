@@ -3,11 +3,13 @@ package dev.agora.core.notify;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.Sweep;
 import dev.agora.core.runtime.UnavailableException;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tells sessions of each account's new positions, once this node serves reads of them. A position only moves forward: the first feed to bring it
- * wins, and the others are ignored. An earlier one is told as long as the later one is not served. Nothing is held for accounts without listeners but a bounded count of who came first. Safe for all threads, and never blocks; each account's moves are
+ * wins, and the others are ignored. An earlier one is told as long as the later one is not served. Nothing is held for accounts without listeners but a bounded count of who came first, and what their last listener waited for. Safe for all threads, and never blocks; each account's moves are
  * merged under its map entry, listeners run on the executor.
  */
 public final class PositionNotifier {
@@ -34,6 +36,7 @@ public final class PositionNotifier {
     private final Map<AccountId, Audience> listeners = new ConcurrentHashMap<>();
     private final AtomicLongArray first = new AtomicLongArray(Feed.values().length);
     private final AtomicLongArray late = new AtomicLongArray(Feed.values().length);
+    private final Sweep<AccountId> uncompared = new Sweep<>();
     private final Set<Feed> cut = ConcurrentHashMap.newKeySet();
 
     /**
@@ -100,35 +103,23 @@ public final class PositionNotifier {
      */
     public Registration listen(AccountId account, Listener listener) {
         Telling telling = new Telling(listener, executor);
-        listeners.compute(account, (id, present) -> {
+        Audience audience = listeners.compute(account, (id, present) -> {
             Audience all = present == null ? new Audience(account) : present;
             all.tellings.add(telling);
             return all;
         });
         Registration registration = () -> {
             telling.end();
-            listeners.computeIfPresent(account, (id, present) -> {
-                present.tellings.remove(telling);
-                return present.tellings.isEmpty() ? null : present;
-            });
+            audience.tellings.remove(telling);
+            audience.leaveIfIdle();
         };
         try {
-            tellWhatIsUnderWay(account, telling);
+            audience.awaitWhatIsUnderWay();
         } catch (RuntimeException unreadable) {
             registration.close();
             throw unreadable;
         }
         return registration;
-    }
-
-    // The bus may have brought a position before this listener came, which the log brings again only as late.
-    private void tellWhatIsUnderWay(AccountId account, Telling telling) {
-        Position served = applied.applied(account);
-        firstFeed.positions(account).forEach((type, position) -> {
-            if (position.isAfter(served)) {
-                applied.whenApplied(account, position, () -> telling.tell(new Move(EnumSet.of(type), position)));
-            }
-        });
     }
 
     /** The last position of an account that any feed has brought; this node may not serve it yet. {@link Position#NONE} when none is remembered. */
@@ -144,19 +135,30 @@ public final class PositionNotifier {
      */
     public void reread() {
         executor.execute(() -> {
-            for (Map.Entry<AccountId, Audience> listening : listeners.entrySet()) {
-                try {
-                    compare(listening.getKey(), listening.getValue());
-                } catch (UnavailableException away) {
-                    // Every store has this position, so the wait ends as soon as one answers.
-                    applied.whenApplied(listening.getKey(), Position.NONE, this::reread);
-                    return;
-                }
-            }
+            uncompared.add(listeners.keySet());
+            compareAll();
         });
     }
 
-    private void compare(AccountId account, Audience audience) {
+    private void compareAll() {
+        AtomicReference<AccountId> last = new AtomicReference<>();
+        try {
+            uncompared.run(account -> {
+                last.set(account);
+                compare(account);
+            });
+        } catch (UnavailableException away) {
+            // Every store has this position, so the wait ends as soon as one answers.
+            applied.whenApplied(
+                    Objects.requireNonNull(last.get()), Position.NONE, () -> executor.execute(this::compareAll));
+        }
+    }
+
+    private void compare(AccountId account) {
+        Audience audience = listeners.get(account);
+        if (audience == null) {
+            return;
+        }
         Position served = applied.applied(account);
         // Type by type: word of a later change of an identity does not make up for lost word of mail.
         Set<ChangeType> all = EnumSet.allOf(ChangeType.class);
@@ -202,6 +204,7 @@ public final class PositionNotifier {
 
     /** The listeners of one account, and the moves that they are still to be told. */
     private final class Audience {
+        private final AccountId account;
         private final List<Telling> tellings = new CopyOnWriteArrayList<>();
         private final AwaitedMoves news;
         private final AwaitedMoves overtaken;
@@ -209,7 +212,11 @@ public final class PositionNotifier {
         /** The log has told of all up to here. Set by the applying thread. */
         private volatile Position logged = Position.NONE;
 
+        /** Whether {@link #news} has what was heard before the first listener came. */
+        private volatile boolean isBriefed;
+
         Audience(AccountId account) {
+            this.account = account;
             news = new AwaitedMoves(account, applied, executor, this::tell);
             overtaken = new AwaitedMoves(
                     account,
@@ -222,8 +229,30 @@ public final class PositionNotifier {
                     }));
         }
 
+        /** The bus may have brought a position before the first listener came, which the log brings again only as late. */
+        void awaitWhatIsUnderWay() {
+            if (!isBriefed) {
+                Position served = applied.applied(account);
+                firstFeed.positions(account).forEach((type, position) -> {
+                    if (position.isAfter(served)) {
+                        news.add(new Move(EnumSet.of(type), position));
+                    }
+                });
+                isBriefed = true;
+            }
+        }
+
         void tell(Move move) {
             tellings.forEach(telling -> telling.tell(move));
+            if (tellings.isEmpty()) {
+                leaveIfIdle();
+            }
+        }
+
+        /** It stays while it waits for the store, or each client that comes back to a lagging node would add a wait. */
+        void leaveIfIdle() {
+            listeners.computeIfPresent(
+                    account, (_, present) -> present.tellings.isEmpty() && present.news.isEmpty() ? null : present);
         }
     }
 

@@ -365,7 +365,6 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 }
                 read += portion.added().size();
             }
-            read++;
         }
         return true;
     }

@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -29,6 +31,9 @@ final class FailureCounters {
     private final long spanMillis;
     /** The one silent longest first. */
     private final LinkedHashMap<String, ClientFailures> clients = new LinkedHashMap<>();
+
+    /** The same in the order in which other nodes page through them. */
+    private final NavigableSet<String> sorted = new TreeSet<>();
 
     private int spans;
 
@@ -81,6 +86,11 @@ final class FailureCounters {
         return List.copyOf(clients.keySet());
     }
 
+    /** Those that sort behind one, in ascending order; a view. */
+    Iterable<String> clientsAfter(String client) {
+        return sorted.tailSet(client, false);
+    }
+
     /** Forgets what was counted of a client up to a time: it was blocked, or a block was lifted. */
     void forgive(String client, long untilMillis) {
         ClientFailures known = clients.get(client);
@@ -99,13 +109,17 @@ final class FailureCounters {
 
     private void change(String client, long nowMillis, Consumer<ClientFailures> change) {
         ClientFailures known = clients.getOrDefault(client, new ClientFailures());
-        clients.putLast(client, known);
+        if (clients.putLast(client, known) == null) {
+            sorted.add(client);
+        }
         int before = known.size();
         known.expire(windowMillis, nowMillis);
         change.accept(known);
         spans += known.size() - before;
         while (clients.size() > MOST_CLIENTS || spans > MOST_SPANS) {
-            spans -= clients.pollFirstEntry().getValue().size();
+            Map.Entry<String, ClientFailures> silent = clients.pollFirstEntry();
+            spans -= silent.getValue().size();
+            sorted.remove(silent.getKey());
         }
     }
 }

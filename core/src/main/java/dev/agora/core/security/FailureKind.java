@@ -2,6 +2,7 @@ package dev.agora.core.security;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -27,6 +28,14 @@ enum FailureKind {
     /** The name of a client's failures of this kind; that of a login is the client itself. */
     String key(String client) {
         return prefix + client;
+    }
+
+    /** The client behind which all keys of this kind sort after {@code name}; empty when none does. */
+    Optional<String> clientAt(String name) {
+        if (name.startsWith(prefix)) {
+            return Optional.of(name.substring(prefix.length()));
+        }
+        return name.compareTo(prefix) < 0 ? Optional.of("") : Optional.empty();
     }
 
     /** The kind and the client of a name. */

@@ -5,7 +5,9 @@ import dev.agora.core.runtime.WallClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,19 +68,29 @@ final class FailureLog {
      * ascending order. Ends behind the client with whom {@code mostEntries} are reached; empty when none follows.
      */
     synchronized Map<String, Long> after(String name, int mostEntries) {
-        long now = clock.millis();
-        NavigableMap<String, Named> rest = new TreeMap<>();
-        counters.forEach((kind, ofKind) ->
-                ofKind.clients().forEach(client -> rest.put(kind.key(client), new Named(ofKind, client))));
-        Map<String, Long> counts = new LinkedHashMap<>();
-        for (var next : rest.tailMap(name, false).entrySet()) {
-            if (counts.size() >= mostEntries) {
-                break;
-            }
-            Named named = next.getValue();
-            counts.putAll(keys(next.getKey(), named.counters.counts(named.client, now)));
+        NavigableMap<String, Map<FailureSpan, Long>> first = new TreeMap<>();
+        for (FailureKind kind : FailureKind.values()) {
+            kind.clientAt(name).ifPresent(client -> first.putAll(page(kind, client, mostEntries)));
         }
+        Map<String, Long> counts = new LinkedHashMap<>();
+        first.forEach((key, spans) -> counts.putAll(counts.size() < mostEntries ? keys(key, spans) : Map.of()));
         return counts;
+    }
+
+    /** A page of one kind alone. Logins wait for this lock, so the table is not sorted for it. */
+    private Map<String, Map<FailureSpan, Long>> page(FailureKind kind, String after, int mostEntries) {
+        long now = clock.millis();
+        Map<String, Map<FailureSpan, Long>> page = new HashMap<>();
+        Iterator<String> clients = counters(kind).clientsAfter(after).iterator();
+        for (int entries = 0; entries < mostEntries && clients.hasNext(); ) {
+            String client = clients.next();
+            Map<FailureSpan, Long> spans = counters(kind).counts(client, now);
+            if (!spans.isEmpty()) {
+                page.put(kind.key(client), spans);
+                entries += spans.size();
+            }
+        }
+        return page;
     }
 
     /** The clients that have failures in the window, in no order. */
@@ -137,7 +149,4 @@ final class FailureLog {
      * @param total failures of the client on all nodes in the window
      */
     record Report(Map<String, Long> own, long total) {}
-
-    /** A client and the counters that hold its failures. */
-    private record Named(FailureCounters counters, String client) {}
 }

@@ -45,6 +45,11 @@ public final class Sessions {
         open.stream().filter(session -> !holds.test(session.who)).forEach(session -> session.end(reason));
     }
 
+    /** The sessions that are open now. */
+    public List<Session> all() {
+        return List.copyOf(open);
+    }
+
     /** Number of sessions. */
     public int count() {
         return open.size();

@@ -57,6 +57,20 @@ class PositionNotifierTest {
         assertThat(told).containsExactly("[EMAIL]@10");
     }
 
+    @Test
+    void waitsOnceForClientsThatComeAndGoWhileTheStoreLags() {
+        notifier.advance(ACCOUNT, EMAIL, new Position(10), Feed.BUS);
+        for (int visit = 0; visit < 100; visit++) {
+            notifier.listen(ACCOUNT, (_, _) -> told.add("one that has left")).close();
+        }
+        listen();
+
+        assertThat(store.waiting).hasSize(1);
+        store.apply(10);
+        run();
+        assertThat(told).containsExactly("[EMAIL]@10");
+    }
+
     // Two clusters with one key share the bus when they meet, and the younger one has the higher positions.
     @ParameterizedTest
     @EnumSource

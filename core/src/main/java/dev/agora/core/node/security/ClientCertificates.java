@@ -18,6 +18,7 @@ import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.SoleTask;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.net.PemTlsContext;
@@ -58,6 +59,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
     private final PemTlsContext context;
     private final SelfSignedRenewal renewal = new SelfSignedRenewal();
     private final Lane lane = new Lane("certificates");
+    private final SoleTask lookingAtStored = new SoleTask(lane, this::lookAtStored);
 
     /** What the files held last. Published to those who add a certificate. */
     private volatile List<KeyedChain> filed = List.of();
@@ -273,7 +275,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
 
     /** The log brought other stored certificates. */
     void logged() {
-        lane.execute(this::lookAtStored);
+        lookingAtStored.plan();
     }
 
     @Override
@@ -297,11 +299,10 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
 
     private void lookWhenCaughtUp() {
         Thread.ofVirtual().name("certificate-changed").start(() -> {
-            boolean isCaughtUp = stored.catchUp();
-            lane.execute(() -> {
-                mayBeBehind |= !isCaughtUp;
-                lookAtStored();
-            });
+            if (!stored.catchUp()) {
+                lane.execute(() -> mayBeBehind = true);
+            }
+            lookingAtStored.plan();
         });
     }
 

@@ -8,6 +8,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Sweep;
 import dev.agora.core.runtime.Throttle;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.UnavailableException;
@@ -16,8 +17,8 @@ import dev.agora.core.session.Sessions;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 
 /**
  * Ends the sessions of a revoked credential, whether the log or the bus reports it first. A session that began with the
@@ -50,6 +51,8 @@ final class Revocations implements BusListener, AutoCloseable {
     private final Lane looking = new Lane("revocations-look");
 
     private final Throttle looks = new Throttle(looking, PAUSE, this::look);
+    private final AtomicBoolean isLookWanted = new AtomicBoolean();
+    private final Sweep<Sessions.Session> unchecked = new Sweep<>();
 
     /** Since when the confirmations have found this node behind. Confined to the lane. */
     private OptionalLong behindSince = OptionalLong.empty();
@@ -87,7 +90,7 @@ final class Revocations implements BusListener, AutoCloseable {
 
     @Override
     public void resync(NodeId origin, String reason) {
-        // The cache is emptied by the relay; sessions are looked at below.
+        // The relay has verified logins confirmed again; sessions are looked at below.
     }
 
     @Override
@@ -98,11 +101,23 @@ final class Revocations implements BusListener, AutoCloseable {
 
     /** Looks at all sessions, for a revocation may have been missed. It tries until the store answers. */
     void lookAgain() {
+        isLookWanted.set(true);
         looks.plan();
     }
 
     private void look() {
-        if (!endRevoked(_ -> true)) {
+        if (isLookWanted.getAndSet(false)) {
+            unchecked.add(sessions.all());
+        }
+        try {
+            unchecked.run(session -> {
+                if (session.isOpen()
+                        && !logins.isCurrent(
+                                session.who().account(), session.who().credential())) {
+                    session.end(Sessions.REVOKED);
+                }
+            });
+        } catch (UnavailableException unreadable) {
             looks.plan();
         }
     }
@@ -124,7 +139,7 @@ final class Revocations implements BusListener, AutoCloseable {
     }
 
     private void end(AccountId account, boolean isKnown) {
-        if (!isKnown || !endRevoked(account::equals)) {
+        if (!isKnown || !endRevoked(account)) {
             logins.doubts().add(account);
             logins.forgetVerified(account); // One may have been accepted since the event.
             confirmations.plan();
@@ -132,11 +147,11 @@ final class Revocations implements BusListener, AutoCloseable {
         }
     }
 
-    /** Ends the sessions of these accounts whose credential the store does not hold; false when the store did not answer. */
-    private boolean endRevoked(Predicate<AccountId> concerned) {
+    /** Ends the sessions of an account whose credential the store does not hold; false when the store did not answer. */
+    private boolean endRevoked(AccountId account) {
         try {
             sessions.endUnless(
-                    who -> !concerned.test(who.account()) || logins.isCurrent(who.account(), who.credential()),
+                    who -> !who.account().equals(account) || logins.isCurrent(who.account(), who.credential()),
                     Sessions.REVOKED);
             return true;
         } catch (UnavailableException unreadable) {
