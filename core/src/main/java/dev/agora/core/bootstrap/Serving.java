@@ -1,20 +1,24 @@
 package dev.agora.core.bootstrap;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Settings;
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.LogConfig;
+import dev.agora.core.config.load.CoordinatorRules;
 import dev.agora.core.node.RunningNode;
 import dev.agora.core.node.coordinator.CoordinatorCheck;
 import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Deadline;
+import dev.agora.core.runtime.WallClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Runs a node in this process until it stops or the process is told to end. */
 final class Serving {
@@ -33,6 +37,7 @@ final class Serving {
     private final Environment environment;
     private final NodeStarter starter;
     private final Duration stopLimit;
+    private volatile boolean isJson; // Published to the threads that print last words.
 
     Serving(Environment environment, NodeStarter starter) {
         this(environment, starter, STOP_LIMIT);
@@ -47,10 +52,11 @@ final class Serving {
     int run(List<String> settings) {
         try {
             CoordinatorCheck coordinator = CoordinatorCheck.ofPlugins();
-            return serve(Settings.load(settings, environment, config -> {
+            CoordinatorRules rules = config -> {
                 applyLog(config.log()); // Before a plug-in is asked, for it may log.
                 return coordinator.refusals(config);
-            }));
+            };
+            return serve(Settings.load(settings, environment, rules, warning -> print(Level.WARN, warning)));
         } catch (CommandFailure failure) {
             tell(failure.getMessage());
             return failure.exitCode();
@@ -62,7 +68,7 @@ final class Serving {
         Thread telling = Thread.ofPlatform()
                 .daemon()
                 .name("last-words")
-                .start(() -> environment.err().println("agora: " + lastWords));
+                .start(() -> print(Level.ERROR, String.valueOf(lastWords)));
         boolean wasInterrupted = Thread.interrupted();
         var _ = Deadline.endsWithin(TELLING_LIMIT, telling);
         if (wasInterrupted) {
@@ -70,8 +76,25 @@ final class Serving {
         }
     }
 
+    /** Prints beside the log, whatever its level, and with the same fields when that is JSON. */
+    private void print(Level level, String text) {
+        if (isJson) {
+            environment
+                    .err()
+                    .println(JsonNodeFactory.instance
+                            .objectNode()
+                            .put("timestamp", WallClock.system().instant().toEpochMilli())
+                            .put("level", level.name())
+                            .put("loggerName", Serving.class.getName())
+                            .put("formattedMessage", text));
+        } else {
+            environment.err().println("agora: " + (level == Level.WARN ? "warning: " : "") + text);
+        }
+    }
+
     /** The log is set up by what reads these properties when the first logger is made, which is after this. */
-    private static void applyLog(LogConfig log) {
+    private void applyLog(LogConfig log) {
+        isJson = log.json();
         System.setProperty("agora.log.level", log.level());
         System.setProperty("agora.log.format", log.json() ? "json" : "text");
         JulBridge.install();

@@ -35,7 +35,7 @@ import java.util.Optional;
  */
 public record KeyedChain(
         String chainPem, String keyPem, List<String> names, String fingerprint, Instant begins, Instant ends) {
-    private static final int MOST_NAMES = 100;
+    private static final int MOST_NAMES = 1000;
     private static final Duration SOON = Duration.ofDays(14);
     private static final int LATE_SHARE = 6;
 

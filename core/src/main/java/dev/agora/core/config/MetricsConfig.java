@@ -6,10 +6,11 @@ import java.util.Optional;
 /**
  * Settings of {@code metrics.*}.
  *
+ * @param enabled whether the port of administration shows them at all
  * @param readers who may read the metrics on the port of administration
  * @param otlpUrl where the metrics are posted; empty when they are not
  */
-public record MetricsConfig(Readers readers, Optional<URI> otlpUrl) {
+public record MetricsConfig(boolean enabled, Readers readers, Optional<URI> otlpUrl) {
     /** The clients that may read the metrics without a login. */
     public enum Readers {
         /** Clients on the loopback interface. */

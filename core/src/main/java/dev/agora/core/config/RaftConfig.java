@@ -13,7 +13,7 @@ import java.util.OptionalInt;
  * @param commitTimeout how long one try of a write waits for its commit ({@code raft.commit-timeout})
  * @param batchMaxBytes most bytes per append to a follower ({@code raft.batch-max}); an entry that is larger goes alone
  * @param rpcTimeout silence after which a call between nodes fails ({@code rpc.timeout})
- * @param maxVoters how many nodes vote at most ({@code raft.max-voters})
+ * @param maxVoters with so many voters, a node that joins does not vote; all founders do ({@code raft.max-voters})
  * @param snapshotEntries entries after which a snapshot is taken and the log before it purged ({@code raft.snapshot-entries})
  * @param deadVoterTimeout silence of a voter's replica after which it is removed while a majority lives ({@code raft.dead-voter-timeout}); zero = never
  * @param rpcInactivity time after which an unused connection to a node is closed ({@code rpc.inactivity-timeout})

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.node.RunningNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -82,6 +83,21 @@ class ServingTest {
 
         assertThat(exitCode).isEqualTo(1);
         assertThat(starts).hasValue(1);
+    }
+
+    @Test
+    void printsWarningsAndLastWordsAsJsonWhenTheLogIs(@TempDir Path folder) {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream err = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        Environment environment = new Environment(Map.of(), folder, InputStream.nullInputStream(), err, err, false);
+
+        var _ = new Serving(environment, _ -> new Failed(Optional.of("why"), false))
+                .run(List.of("--log-format=json", "--cluster.key=shared-secret-key"));
+
+        assertThat(printed.toString(StandardCharsets.UTF_8).lines())
+                .allMatch(line -> line.startsWith("{\"timestamp\":"))
+                .anyMatch(line -> line.contains("WARN"))
+                .anyMatch(line -> line.contains("the node has stopped: why"));
     }
 
     @Test

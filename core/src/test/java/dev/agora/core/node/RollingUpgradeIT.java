@@ -76,8 +76,8 @@ class RollingUpgradeIT {
             if (number < 3) {
                 assertThat(nodes.node(number).writer().write(NEW_COMMAND))
                         .isEqualTo(new CommitOutcome.Rejected<>(
-                                "the cluster runs format 2 until node " + (number == 1 ? "2 and 3" : "3")
-                                        + " is updated, or taken out by 'agora cluster remove'"));
+                                "the cluster runs format 2 until " + (number == 1 ? "nodes 2 and 3 are" : "node 3 is")
+                                        + " updated, or taken out by 'agora cluster remove'"));
             }
         }
 
@@ -195,7 +195,7 @@ class RollingUpgradeIT {
     /** Delivers one message through a node, as an MTA does that tries again until it is taken. */
     private void deliver(int number) {
         byte[] fingerprint = RandomSource.secure().bytes(32);
-        var target = new Command.Deliver.Target(ACCOUNT, Optional.empty(), new byte[0], fingerprint);
+        var target = new Command.Deliver.Target(ACCOUNT, "", Optional.empty(), new byte[0], fingerprint);
         var message = new NewMessage(new Body.Inline(BlobId.of(fingerprint), fingerprint), new byte[0], List.of());
         commit(number, new Command.Deliver(message, List.of(target)));
         delivered.incrementAndGet();

@@ -26,7 +26,7 @@ final class WebFiles {
     /** Files that there are, so it is as bounded as they are. */
     private final Map<String, WebFile> read = new ConcurrentHashMap<>();
 
-    private record WebFile(byte[] gzip, String tag) {}
+    private record WebFile(byte[] plain, byte[] gzip, String tag) {}
 
     /** Answers with a file. @throws RequestError when there is none of that name */
     void send(HttpExchange exchange) throws RequestError {
@@ -40,8 +40,8 @@ final class WebFiles {
         Map<String, String> fields = new HashMap<>(Map.of(
                 "Content-Type",
                 TYPES.get(name.substring(name.lastIndexOf('.') + 1)),
-                "Content-Encoding",
-                "gzip",
+                "Vary",
+                "Accept-Encoding",
                 "Content-Security-Policy",
                 POLICY,
                 "Referrer-Policy",
@@ -54,8 +54,11 @@ final class WebFiles {
                 file.tag));
         if (exchange.request().field("If-None-Match").filter(file.tag::equals).isPresent()) {
             exchange.send(304, fields, new byte[0]);
-        } else {
+        } else if (exchange.request().field("Accept-Encoding").orElse("").contains("gzip")) {
+            fields.put("Content-Encoding", "gzip");
             exchange.send(200, fields, file.gzip);
+        } else {
+            exchange.send(200, fields, file.plain);
         }
     }
 
@@ -70,7 +73,8 @@ final class WebFiles {
             try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
                 gzip.write(bytes);
             }
-            return new WebFile(packed.toByteArray(), "\"" + Integer.toHexString(Arrays.hashCode(bytes)) + "\"");
+            return new WebFile(
+                    bytes, packed.toByteArray(), "W/\"" + Integer.toHexString(Arrays.hashCode(bytes)) + "\"");
         } catch (IOException unreadable) {
             throw new IllegalStateException("the file " + name + " of the web interface cannot be read", unreadable);
         }

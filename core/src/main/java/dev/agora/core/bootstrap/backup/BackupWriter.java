@@ -17,6 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -80,7 +81,9 @@ public final class BackupWriter implements AutoCloseable {
         lock = BackupLock.forWriting(root, cluster);
         try {
             finishReplacing();
-            removeUnfinishedFiles();
+            for (Path file : unfinishedFiles()) {
+                Files.deleteIfExists(file);
+            }
             if (DurableFiles.exists(root.resolve(BackupDirectory.SUMS))) {
                 directory.each(this::remember);
                 if (directory.checkOwnSum().isPresent()) {
@@ -132,13 +135,9 @@ public final class BackupWriter implements AutoCloseable {
     /** After {@link #replaceList} has failed halfway, the only list is a whole one under its former name. */
     private void finishReplacing() throws IOException {
         Path list = root.resolve(BackupDirectory.SUMS);
-        for (Path folder : DurableFiles.entries(root, BackupDirectory.STATE + "[0-9]*")) {
-            if (!DurableFiles.exists(list) && Files.isDirectory(folder)) {
-                for (Path file : DurableFiles.entries(folder, INCOMING + "*")) {
-                    if (isWholeList(file)) {
-                        Files.move(file, list, StandardCopyOption.ATOMIC_MOVE);
-                    }
-                }
+        for (Path file : unfinishedFiles()) {
+            if (!DurableFiles.exists(list) && isWholeList(file)) {
+                Files.move(file, list, StandardCopyOption.ATOMIC_MOVE);
             }
         }
     }
@@ -155,14 +154,14 @@ public final class BackupWriter implements AutoCloseable {
         }
     }
 
-    private void removeUnfinishedFiles() throws IOException {
+    private List<Path> unfinishedFiles() throws IOException {
+        List<Path> files = new ArrayList<>();
         for (Path folder : DurableFiles.entries(root, BackupDirectory.STATE + "[0-9]*")) {
             if (Files.isDirectory(folder)) {
-                for (Path file : DurableFiles.entries(folder, INCOMING + "*")) {
-                    Files.deleteIfExists(file);
-                }
+                files.addAll(DurableFiles.entries(folder, INCOMING + "*"));
             }
         }
+        return files;
     }
 
     private void remember(String name, String digest) {

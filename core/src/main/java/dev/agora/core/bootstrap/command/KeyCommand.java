@@ -42,8 +42,9 @@ final class KeyCommand extends CommandGroup {
     }
 
     @Command(name = "generate", description = "Prints a new cluster key of 256 random bits.")
-    void generate() {
-        print(ClusterKey.generate(RandomSource.secure().bytes(ClusterKey.BYTES)) + "\n");
+    void generate(@Option(names = "--json", description = "Print JSON.") boolean isJson) {
+        String key = ClusterKey.generate(RandomSource.secure().bytes(ClusterKey.BYTES));
+        print((isJson ? NodeOptions.noArguments().put("key", key) : key) + "\n");
     }
 
     @Command(

@@ -1,5 +1,6 @@
 package dev.agora.core.bootstrap.files;
 
+import dev.agora.core.mime.MailDates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -204,7 +205,7 @@ final class MaildirSource implements MailSource {
         }
         try (opened) {
             List<String> found = flags.of(file.getFileName().toString());
-            Instant received = attributes.lastModifiedTime().toInstant();
+            Instant received = MailDates.writable(attributes.lastModifiedTime().toInstant());
             reader.begin(new Found(List.of(mailbox), found, Optional.of(received), file.toString()));
             CrlfLines lines = new CrlfLines(reader);
             for (int count = opened.read(chunk); count >= 0; count = opened.read(chunk)) {

@@ -9,6 +9,7 @@ import dev.agora.core.config.load.LoadResult;
 import dev.agora.core.node.StartChecks;
 import dev.agora.core.node.coordinator.CoordinatorCheck;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Loads the settings for a command and tells the operator what is wrong with them. */
@@ -17,7 +18,7 @@ public final class Settings {
 
     /** Loads; prints warnings. @throws CommandFailure with all problems */
     public static AgoraConfig load(List<String> arguments, Environment environment) {
-        return load(arguments, environment, CoordinatorCheck.ofPlugins());
+        return require(read(arguments, environment, CoordinatorCheck.ofPlugins()), environment);
     }
 
     /** The same for a command that prints what follows from the settings; it also warns when none is given. */
@@ -25,14 +26,19 @@ public final class Settings {
         return require(readToShow(arguments, environment), environment);
     }
 
-    /** Loads with other rules for the coordinator. @throws CommandFailure with all problems */
-    public static AgoraConfig load(List<String> arguments, Environment environment, CoordinatorRules coordinatorRules) {
-        return require(read(arguments, environment, coordinatorRules), environment);
+    /** Loads with other rules for the coordinator, and gives the warnings to {@code warn}. @throws CommandFailure with all problems */
+    public static AgoraConfig load(
+            List<String> arguments, Environment environment, CoordinatorRules coordinatorRules, Consumer<String> warn) {
+        return require(read(arguments, environment, coordinatorRules), warn);
     }
 
     /** The settings of a result; prints warnings. @throws CommandFailure with all problems */
     public static AgoraConfig require(LoadResult result, Environment environment) {
-        result.warnings().forEach(warning -> environment.err().println("agora: warning: " + warning));
+        return require(result, warning -> environment.err().println("agora: warning: " + warning));
+    }
+
+    private static AgoraConfig require(LoadResult result, Consumer<String> warn) {
+        result.warnings().forEach(warning -> warn.accept(warning.toString()));
         return switch (result) {
             case LoadResult.Loaded loaded -> loaded.config();
             case LoadResult.Problems wrong -> {

@@ -48,6 +48,12 @@ final class NodeKeys {
                         "127.0.0.1",
                         "Address on which administration listens; over TLS when it is not the loopback address."),
                 row(
+                                "metrics.enabled",
+                                KeyType.CHOICE,
+                                "true",
+                                "With false, nobody may read /metrics, whatever metrics.readers says.")
+                        .choices("true", "false"),
+                row(
                                 "metrics.readers",
                                 KeyType.CHOICE,
                                 "loopback",

@@ -258,6 +258,7 @@ public final class ConfigLoader {
 
     private static MetricsConfig metrics(Values values) {
         return new MetricsConfig(
+                values.string("metrics.enabled").equals("true"),
                 values.choice("metrics.readers", MetricsConfig.Readers.class),
                 values.find("metrics.otlp-url", URI.class));
     }

@@ -14,9 +14,7 @@ final class WithoutEffect {
     private static final Map<String, String> GONE = Map.of(
             "security.invalid-recipients",
             "is gone: recipients are asked for over LMTP only, and LMTP never blocks its client, which is your own MTA;"
-                    + " let the MTA count unknown recipients, and leave this setting out",
-            "metrics.enabled",
-            "is gone: /metrics is always there; say by metrics.readers who may read it");
+                    + " let the MTA count unknown recipients, and leave this setting out");
 
     private WithoutEffect() {}
 

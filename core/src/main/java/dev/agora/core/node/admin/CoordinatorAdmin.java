@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code agora coordinator get|set|test|list} on a running node. Secrets are never shown. Safe for all threads; blocks. */
@@ -160,10 +161,13 @@ public final class CoordinatorAdmin {
         }
         Map<String, String> given = new TreeMap<>();
         for (var field : arguments.path("fields").properties()) {
-            if (!field.getValue().isValueNode() || field.getValue().isNull()) {
-                throw new AdminException("the field '" + field.getKey() + "' must be a text, a number, true or false");
+            JsonNode value = field.getValue();
+            List<JsonNode> entries = value.isArray() ? value.valueStream().toList() : List.of(value);
+            if (entries.stream().anyMatch(entry -> !entry.isValueNode() || entry.isNull())) {
+                throw new AdminException(
+                        "the field '" + field.getKey() + "' must be a text, a number, true, false or a list of these");
             }
-            given.put(field.getKey(), field.getValue().asText());
+            given.put(field.getKey(), entries.stream().map(JsonNode::asText).collect(Collectors.joining(" ; ")));
         }
         String type = arguments.path("type").asText();
         CoordinatorLoader loader = coordinator.maker().loader();

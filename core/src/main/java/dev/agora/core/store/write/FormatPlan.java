@@ -26,10 +26,11 @@ record FormatPlan(int reachable, List<NodeId> behind) {
 
     /** Why something of a later format is not to be had yet. */
     String refusal(int present) {
-        String names = behind.stream().map(NodeId::toString).collect(Collectors.joining(" and "));
+        String ids = behind.stream().map(NodeId::toString).collect(Collectors.joining(" and "));
+        String names = behind.size() == 1 ? "node " + ids + " is" : "nodes " + ids + " are";
         return "the cluster runs format " + present
                 + (behind.isEmpty()
                         ? "; it switches in a moment, try again"
-                        : " until node " + names + " is updated, or taken out by 'agora cluster remove'");
+                        : " until " + names + " updated, or taken out by 'agora cluster remove'");
     }
 }

@@ -327,7 +327,9 @@ final class AdminSiteTest extends OnAdminSite {
         assertThat(page.headers().firstValue("Content-Security-Policy").orElseThrow())
                 .contains("default-src 'self'", "frame-ancestors 'none'");
         assertThat(send("GET", "/", "", "If-None-Match", tag).statusCode()).isEqualTo(304);
-        assertThat(send("GET", "/app.js", "").statusCode()).isEqualTo(200);
+        assertThat(send("GET", "/app.js", "").body())
+                .as("not packed, for gzip was not asked for")
+                .contains("import ");
         assertThat(send("GET", "/lit-html.js", "").statusCode())
                 .as("the library, which the build unpacks")
                 .isEqualTo(200);
@@ -341,7 +343,8 @@ final class AdminSiteTest extends OnAdminSite {
         Path page = Path.of("target/classes/dev/agora/core/admin/web/page");
         try (Stream<Path> files = Files.walk(page)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                var fields = send("GET", "/" + page.relativize(file), "").headers();
+                var fields = send("GET", "/" + page.relativize(file), "", "Accept-Encoding", "gzip")
+                        .headers();
                 bytes += fields.firstValueAsLong("Content-Length").orElseThrow();
             }
         }
