@@ -69,6 +69,7 @@ class WebIT {
                 followsAnAccountWhileAnAppPasswordIsTyped(page, cluster.node(2));
                 refusesAStaleForm(page, cluster);
                 movesAnAlias(page, node);
+                renamesAndKeepsTheRowOpen(page);
                 keepsTypingWhenARowComesIn(page, cluster);
                 offersNoWayToShutOneselfOut(page);
 
@@ -390,6 +391,13 @@ class WebIT {
         page.awaitText("Mail for info@agora.example comes here now.");
         page.await("[aria-label='Take away info@agora.example']");
         page.await(".notice button:focus");
+    }
+
+    private static void renamesAndKeepsTheRowOpen(WebPage page) {
+        page.press("Make info@agora.example its own address");
+        page.awaitText("The account is info@agora.example now");
+        page.press("Make " + OTHER + " its own address");
+        page.await("[aria-label='Take away info@agora.example']");
     }
 
     private static void offersNoWayToShutOneselfOut(WebPage page) {

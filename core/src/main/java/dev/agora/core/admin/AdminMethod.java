@@ -113,6 +113,12 @@ public record AdminMethod(
                     "from",
                     StateCheck.ARGUMENT),
             change(
+                    "x:Account/rename",
+                    "Gives an account another own address, which is free or its alias. The former one becomes an alias.",
+                    "{\"address\":\"ada@example.org\",\"to\":\"lovelace@example.org\"}",
+                    "renamed {address} to {to}",
+                    StateCheck.ARGUMENT),
+            change(
                     "x:Account/share",
                     "Lets another user use an account by JMAP: sharing is READ, WRITE or NONE.",
                     "{\"address\":\"info@example.org\",\"with\":\"ada@example.org\",\"sharing\":\"READ\"}",
@@ -247,6 +253,15 @@ public record AdminMethod(
                     "key",
                     "format",
                     "merge"),
+            local(
+                    "x:Backup/restoreAccounts",
+                    "Takes single accounts of a backup from the command line, with the mail that was deleted since.",
+                    "{\"accounts\":\"ada@example.org bob@example.org\"}",
+                    "restored {accounts} from a backup",
+                    "cluster",
+                    "format",
+                    "merge",
+                    "into"),
             local(
                     "x:Backup/abandonRestore",
                     "Ends an interrupted restore with what it has brought.",

@@ -48,8 +48,14 @@ public interface DeliveryService {
         record Unavailable(String reason) implements Resolution {}
     }
 
-    /** A resolved recipient: the address as given, its account, the mailbox that its sub-address names, if there is one. */
-    record Recipient(String address, AccountId account, Optional<MailboxId> mailbox) {}
+    /**
+     * A resolved recipient.
+     *
+     * @param address as given
+     * @param ownAddress the account's own address, if the mail is for that; else empty. A replica that lags may not know that the account has given it up
+     * @param mailbox the one that the sub-address names, if there is one
+     */
+    record Recipient(String address, AccountId account, String ownAddress, Optional<MailboxId> mailbox) {}
 
     /** A delivery: whether this was a repeat of one made before. */
     record Delivered(boolean isRepeat) {}

@@ -94,8 +94,11 @@ public final class ReplicatedDelivery implements DeliveryService {
         String name = LinearText.lower(user + address.substring(at));
         return find(
                 name,
-                account -> new Resolution.Found(
-                        new Recipient(address, account, folder.flatMap(wanted -> mailbox(account, wanted)))));
+                account -> new Resolution.Found(new Recipient(
+                        address,
+                        account.id(),
+                        account.address().equals(name) ? name : "",
+                        folder.flatMap(wanted -> mailbox(account.id(), wanted)))));
     }
 
     /** The mailbox of that name, else one whose name differs in case alone. */
@@ -189,7 +192,11 @@ public final class ReplicatedDelivery implements DeliveryService {
             byte[] fingerprint =
                     isTraced ? DeliveryFingerprint.of(sender, recipient.address(), message.digest()) : new byte[0];
             targets.add(new Command.Deliver.Target(
-                    recipient.account(), recipient.mailbox(), header.getBytes(StandardCharsets.UTF_8), fingerprint));
+                    recipient.account(),
+                    recipient.ownAddress(),
+                    recipient.mailbox(),
+                    header.getBytes(StandardCharsets.UTF_8),
+                    fingerprint));
         }
         return answers(writer.commit(new Command.Deliver(taken, targets)), recipients);
     }
@@ -211,16 +218,17 @@ public final class ReplicatedDelivery implements DeliveryService {
             case OVER_QUOTA -> full(recipient);
             // The address may be another account's by now. The next RCPT finds that out.
             case NO_ACCOUNT ->
-                new WriteResult.Unavailable<>("the account of " + recipient.address() + " was just deleted: try again");
+                new WriteResult.Unavailable<>(
+                        "the account of " + recipient.address() + " was just deleted or renamed: try again");
         };
     }
 
-    private Resolution find(String name, Function<AccountId, Resolution> found) {
+    private Resolution find(String name, Function<StoredAccount, Resolution> found) {
         Optional<StoredAccount> here =
                 account(name).filter(account -> account.address().equals(name));
         if (here.isPresent()) {
             foundNoAccounts = false;
-            return found.apply(here.get().id());
+            return found.apply(here.get());
         }
         // An MTA bounces the mail for good when it hears that there is no such user, and an alias may have gone to
         // somebody else. So this replica must first prove that it is up to date.
@@ -230,7 +238,7 @@ public final class ReplicatedDelivery implements DeliveryService {
         }
         // Read before the account: a restore that ends in between has then brought the account.
         Resolution otherwise = store.read(this::unknown);
-        return account(name).map(StoredAccount::id).map(found).orElse(otherwise);
+        return account(name).map(found).orElse(otherwise);
     }
 
     /** The answer for an address that no account has. */

@@ -71,6 +71,12 @@ public final class AccountEditor {
                                 LinearText.lower(alias), former.value().address(), address))));
     }
 
+    /** Gives the account another own address, which is free or its alias. The former one becomes an alias, and sessions go on. */
+    public WriteResult<AccountId> rename(String to) {
+        return accounts.refusal(to, address)
+                .orElseGet(() -> change(id -> new Command.RenameAccount(id, LinearText.lower(to))));
+    }
+
     /** Gives the account a role in the administration, or takes it away. */
     public WriteResult<AccountId> setRole(AdminRole role) {
         ObjectChange object = new ObjectChange(ObjectChange.ONLY, Optional.of(role.encode()));

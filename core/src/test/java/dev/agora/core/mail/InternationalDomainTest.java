@@ -54,7 +54,7 @@ class InternationalDomainTest {
         String address = Normalizer.normalize("ann+Büro@example.org", Normalizer.Form.NFD);
 
         assertThat(node.delivery.resolve(address))
-                .isEqualTo(new Resolution.Found(new Recipient(address, ann, Optional.of(folder))));
+                .isEqualTo(new Resolution.Found(new Recipient(address, ann, "ann@example.org", Optional.of(folder))));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mime.Slice;
+import dev.agora.core.model.AccountId;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.submission.Outgoing;
 import dev.agora.core.submission.OwnUsers;
@@ -45,6 +46,29 @@ final class MovedAddressTest {
     }
 
     @Test
+    void defersMailForAnOwnAddressThatWasGivenAwayOnAnotherNode() {
+        node.useLatestFormat();
+        AccountId ann = found(ANN).recipient().account();
+        node.log.commitElsewhere(new Command.RenameAccount(ann, INFO));
+        node.log.commitElsewhere(new Command.MoveAlias(ANN, INFO, BOB));
+        Resolution.Found stale = found(ANN);
+
+        assertThat(stale.recipient().account()).isEqualTo(ann);
+        assertThat(deliver(stale)).isInstanceOf(WriteResult.Unavailable.class);
+        assertThat(found(ANN).recipient().account())
+                .isEqualTo(found(BOB).recipient().account());
+    }
+
+    @Test
+    void takesMailWhoseAccountWasRenamedAfterRcpt() {
+        node.useLatestFormat();
+        Resolution.Found before = found(ANN);
+        node.write(new Command.RenameAccount(before.recipient().account(), INFO));
+
+        assertThat(deliver(before)).isInstanceOf(WriteResult.Done.class);
+    }
+
+    @Test
     void findsAFolderThatWasMadeOnAnotherNode() {
         node.log.commitElsewhere(
                 new Command.CreateMailbox(found(ANN).recipient().account(), "lists"));
@@ -57,11 +81,7 @@ final class MovedAddressTest {
         Resolution.Found before = found(ANN);
         node.write(new Command.DeleteAccount(ANN));
 
-        try (Spool message = node.spool(new byte[] {'x'})) {
-            assertThat(node.delivery.deliver("", List.of(before.recipient()), message))
-                    .singleElement()
-                    .isInstanceOf(WriteResult.Unavailable.class);
-        }
+        assertThat(deliver(before)).isInstanceOf(WriteResult.Unavailable.class);
         assertThat(node.delivery.resolve(ANN)).isInstanceOf(Resolution.NoSuchUser.class);
     }
 
@@ -76,6 +96,12 @@ final class MovedAddressTest {
                 .isInstanceOfSatisfying(
                         Outgoing.Sent.Accepted.class,
                         taken -> assertThat(taken.replies().get(BOB)).startsWith("550 "));
+    }
+
+    private WriteResult<?> deliver(Resolution.Found to) {
+        try (Spool message = node.spool(new byte[] {'x'})) {
+            return node.delivery.deliver("", List.of(to.recipient()), message).getFirst();
+        }
     }
 
     private Resolution.Found found(String address) {

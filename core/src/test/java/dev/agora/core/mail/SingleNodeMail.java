@@ -220,7 +220,7 @@ public final class SingleNodeMail implements AutoCloseable {
 
     /** Puts the messages that {@code texts} makes of 0 up to {@code count} into the inbox, as one entry. */
     public void fill(AccountId account, int count, IntFunction<String> texts) {
-        var target = new Command.Deliver.Target(account, Optional.empty(), new byte[0], new byte[0]);
+        var target = new Command.Deliver.Target(account, "", Optional.empty(), new byte[0], new byte[0]);
         writeMany(count, number -> {
             byte[] bytes = texts.apply(number).getBytes(StandardCharsets.UTF_8);
             return new Command.Deliver(Bodies.take(BlobId.of(Sha256.begin().digest(bytes)), bytes), List.of(target));

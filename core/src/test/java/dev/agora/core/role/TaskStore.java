@@ -51,7 +51,7 @@ final class TaskStore implements AutoCloseable {
 
     /** One message of one octet for Ann. */
     void deliver() {
-        var target = new Command.Deliver.Target(ANN, Optional.empty(), new byte[] {'x'}, new byte[0]);
+        var target = new Command.Deliver.Target(ANN, "", Optional.empty(), new byte[] {'x'}, new byte[0]);
         NewMessage message =
                 new NewMessage(new Body.Inline(BlobId.of(new byte[32]), new byte[] {1}), new byte[0], List.of());
         write(new Command.Deliver(message, List.of(target)));

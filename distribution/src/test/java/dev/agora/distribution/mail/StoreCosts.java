@@ -105,7 +105,7 @@ final class StoreCosts implements Row {
                 List.of(random.bytes(NewMessage.THREAD_KEY_BYTES)));
         return new Command.Deliver(
                 message,
-                List.of(new Command.Deliver.Target(ACCOUNT, Optional.empty(), new byte[70], random.bytes(32))));
+                List.of(new Command.Deliver.Target(ACCOUNT, "", Optional.empty(), new byte[70], random.bytes(32))));
     }
 
     private static long processorTime() {

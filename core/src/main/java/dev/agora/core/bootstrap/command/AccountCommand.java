@@ -15,11 +15,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code agora account add|list|password|app-password|role|token|quota|alias|share|disable|enable|delete}. */
+/** {@code agora account add|list|password|app-password|role|token|quota|alias|rename|share|disable|enable|delete}. */
 @Command(
         name = "account",
         description =
-                "Adds, lists, shares and deletes accounts, sets passwords, quotas and aliases, lets accounts log in or not.",
+                "Adds, lists, renames, shares and deletes accounts, sets passwords, quotas and aliases, lets accounts log in or not.",
         subcommands = AppPasswordCommand.class)
 final class AccountCommand extends CommandGroup {
     /** A smaller bare number was surely meant with a unit: it would hold hardly one mail. */
@@ -127,6 +127,17 @@ final class AccountCommand extends CommandGroup {
                 arguments,
                 result -> alias + (remove ? " is no alias of " : " is an alias of ") + account.address + " now"
                         + warning(result) + "\n");
+    }
+
+    @Command(name = "rename", description = "Gives an account another own address. The former one stays as an alias.")
+    void rename(
+            @Mixin OnAccount account,
+            @Parameters(index = "1", paramLabel = "NEW", description = "an address that is free, or its alias")
+                    String to) {
+        account.call(
+                "x:Account/rename",
+                NodeOptions.noArguments().put("to", to),
+                _ -> "renamed " + account.address + " to " + to + "; the former address still gets mail and logs in\n");
     }
 
     @Command(name = "share", description = "Lets another user use an account by JMAP, beside the user's own.")

@@ -1,6 +1,5 @@
 package dev.agora.core.mail.importing;
 
-import dev.agora.core.mail.objects.AccountAccess;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.SharedAccount;
 import dev.agora.core.model.AccountId;
@@ -130,10 +129,15 @@ final class AccountDetails {
             access.put(
                     SHARES,
                     MailObjects.sharedWith(reads, account.id()).stream()
-                            .collect(Collectors.toMap(AccountAccess::name, AccountAccess::isReadOnly)));
+                            .map(share -> Map.entry(firstAddress(reads, share.account()), share.isReadOnly()))
+                            .collect(Collectors.toSet()));
             access.put("the quota", account.storage().quota());
             return access;
         });
+    }
+
+    private static String firstAddress(MailReads reads, AccountId account) {
+        return reads.account(account).orElseThrow().addresses().first();
     }
 
     private static Set<ByteBuffer> values(MailReads reads, StoredAccount account, ObjectKind kind) {

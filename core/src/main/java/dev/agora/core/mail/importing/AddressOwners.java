@@ -1,16 +1,58 @@
 package dev.agora.core.mail.importing;
 
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.Position;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.row.MailboxName;
 import dev.agora.core.store.row.StoredAccount;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Tells whether an account of an imported directory and the cluster's holder of its address are the same user. Names those that are left out. Blocks. */
 record AddressOwners(Store cluster, Progress progress) {
+    /**
+     * An account of the source under the address that it has in the cluster, for either side may have renamed it. Empty when neither an earlier import nor its id tells
+     * which account it is here.
+     *
+     * @param isOwn whether the source is of this cluster
+     */
+    Optional<StoredAccount> asNamedHere(StoredAccount account, ImportMark mark, boolean isOwn) {
+        // Two histories that have parted give out the same ids, and mail may have gone to an alias's holder.
+        Stream<StoredAccount> alike = existing(List.of(Optional.of(account.id()).filter(_ -> isOwn), mark.filled()))
+                .filter(here ->
+                        here.addresses().first().equals(account.addresses().first()));
+        return Stream.concat(
+                        existing(List.of(
+                                mark.finished(),
+                                mark.creation().finished(),
+                                mark.match().finished())),
+                        alike)
+                .findFirst()
+                .map(here -> account.withAddress(here.address()));
+    }
+
+    /** Names the address that the source has given to an account from {@code since} on, unless the account with {@code addressHere} has it too. */
+    void tellIfRenamedThere(StoredAccount account, Position since, String addressHere) {
+        // Each renaming changes an identity.
+        Position latest = account.positions().states().getOrDefault(ChangeType.IDENTITY, Position.NONE);
+        boolean isRenamed = !List.of(account.addresses().first(), addressHere).contains(account.address());
+        if (isRenamed
+                && !since.isAfter(latest)
+                && !holder(cluster, account.address()).equals(Optional.of(addressHere))) {
+            progress.leftOut(
+                    "the address " + account.address(),
+                    "its account is " + addressHere + " here, and stays so; see 'agora account rename'");
+        }
+    }
+
+    private Stream<StoredAccount> existing(List<Optional<AccountId>> ids) {
+        return ids.stream().flatMap(Optional::stream).flatMap(id -> cluster.read(reads -> reads.account(id)).stream());
+    }
+
     /**
      * Whether an account is imported. It is not when the cluster has deleted it since the two parted, nor when one side has given its address to somebody else.
      *
@@ -32,7 +74,7 @@ record AddressOwners(Store cluster, Progress progress) {
         boolean isOfFormerOwner = isOlder(here, cluster, sinceHere);
         if (isOfFormerOwner) {
             String remedy = here.address().equals(account.address())
-                    ? "save the older one's by 'agora export', delete that account"
+                    ? "give the older one another address by 'agora account rename', remove the alias that this leaves"
                     : "remove that alias of " + here.address();
             progress.leftOut(
                     "account " + account.address(),
@@ -54,7 +96,8 @@ record AddressOwners(Store cluster, Progress progress) {
     /** Whether the holder of the account's address was made from another account of the same source, which had the address before or after it. Names it then. */
     boolean isOfAnotherUser(StoredAccount account, Function<AccountId, ImportMark> origin) {
         boolean isOther = cluster.read(reads -> reads.account(account.address()))
-                .filter(here -> here.address().equals(account.address()))
+                .filter(here ->
+                        List.of(here.address(), here.addresses().first()).contains(account.address()))
                 .filter(here -> !here.id().equals(account.id()) && !here.hasHashOf(account))
                 .flatMap(here -> origin.apply(here.id()).finished())
                 .filter(madeFrom -> !madeFrom.equals(account.id()))

@@ -4,10 +4,11 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts the messages that were imported or left out, for {@link DirectoryImport}. Safe for all threads. */
+/** Counts the accounts and messages that were imported from a store, and what was left out. Safe for all threads. */
 final class ImportCounts implements Progress {
     private static final Logger log = LoggerFactory.getLogger(DirectoryImport.class);
 
+    private final LongAdder accounts = new LongAdder();
     private final LongAdder stored = new LongAdder();
     private final LongAdder present = new LongAdder();
     private final LongAdder lacking = new LongAdder();
@@ -31,13 +32,17 @@ final class ImportCounts implements Progress {
         told.leftOut(source, reason);
     }
 
+    void madeAccount() {
+        accounts.increment();
+    }
+
     long lacking() {
         return lacking.sum();
     }
 
     @Override
     public String toString() {
-        return stored + " messages stored, " + present + " were there already"
+        return accounts + " accounts made, " + stored + " messages stored, " + present + " were there already"
                 + (lacking.sum() == 0 ? "" : ", " + lacking + " left out, see the log");
     }
 }

@@ -31,7 +31,8 @@ final class ImportMark {
     }
 
     static ImportMark of(MessageImport.Target cluster, ClusterId source, StoredAccount account) {
-        return named(cluster, source + "/" + account.id() + "/" + account.address());
+        return named(
+                cluster, source + "/" + account.id() + "/" + account.addresses().first());
     }
 
     /** The note on which account of {@code source} an account of this cluster was made from. */
@@ -52,6 +53,11 @@ final class ImportMark {
     /** The note on which account was made, before it gets any details. */
     ImportMark creation() {
         return new ImportMark(cluster, setting + "/made");
+    }
+
+    /** The note on which account had the same own address, though the two were made with different ones. */
+    ImportMark match() {
+        return new ImportMark(cluster, setting + "/match");
     }
 
     /** Comes before the account is made, so that a later run can tell it from one that was here before. */
@@ -81,6 +87,22 @@ final class ImportMark {
                 .putLong(until.toEpochMilli())
                 .array());
         return until;
+    }
+
+    /** A number that names the restore of this account alone: that of an interrupted one, or else a new one. */
+    long beginRun() throws IOException {
+        Optional<byte[]> open = run().read().filter(value -> value.length == Long.BYTES);
+        long number = open.map(Keys::number).orElse(cluster.store().appliedIndex());
+        run().write(Keys.number(number));
+        return number;
+    }
+
+    void endRun() throws IOException {
+        run().write(new byte[0]);
+    }
+
+    private ImportMark run() {
+        return new ImportMark(cluster, setting + "/run");
     }
 
     boolean isUnfinished() {

@@ -2,31 +2,46 @@ package dev.agora.core.mail.importing;
 
 import dev.agora.core.mail.DeliveryFingerprint;
 import dev.agora.core.mail.objects.AccountView;
+import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
-import dev.agora.core.model.ClusterId;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredEmail;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The fingerprint with which {@link DirectoryImport} appends a message, so that it is stored once. Reads the source's store on the caller's thread. */
-final class ImportedFingerprint {
+/**
+ * The fingerprints with which {@link DirectoryImport} appends the messages of one account, so that each is stored once. Reads both stores on the caller's thread.
+ *
+ * @param into the account of the cluster that gets them
+ */
+record ImportedFingerprint(Store cluster, ImportSource source, StoredAccount account, AccountId into) {
     private static final Pattern TRACE =
             Pattern.compile("Return-Path: <(.*)>\r\nDelivered-To: (.*)\r\n(?:Received: .*\r\n)?");
 
-    private ImportedFingerprint() {}
+    /** The {@link #usual} one, or another when that may be remembered for a deleted account: from {@code staleUntil} or before. Ids of accounts are not given twice. */
+    byte[] unlessStale(StoredEmail email, Instant staleUntil) {
+        byte[] usual = usual(email);
+        byte[] own = DeliveryFingerprint.of(
+                List.of("again", into.toString(), email.id().toString()),
+                email.content().blob());
+        boolean isStale = cluster.read(reads ->
+                reads.remembered(usual).map(at -> !at.isAfter(staleUntil)).orElseGet(() -> reads.isRemembered(own)));
+        return isStale ? own : usual;
+    }
 
     /** Of a delivery the one that an MTA's retry has too; of a copy of it, and of any other message, one of its own. */
-    static byte[] of(ClusterId cluster, Store source, StoredAccount account, StoredEmail email) {
+    byte[] usual(StoredEmail email) {
         BlobId blob = email.content().blob();
         Optional<List<String>> envelope = envelope(email);
         boolean isDelivery = envelope.isPresent()
-                && isOwner(source, account, envelope.get().getLast())
-                && source.read(reads -> reads.messages(account.id())
+                && isOwner(envelope.get().getLast())
+                && source.store()
+                        .read(reads -> reads.messages(account.id())
                                 .firstOf(
                                         blob,
                                         other -> !other.mailboxes().isEmpty()
@@ -39,16 +54,17 @@ final class ImportedFingerprint {
                 : DeliveryFingerprint.of(
                         List.of(
                                 "import",
-                                cluster.toString(),
-                                account.address(),
+                                source.cluster().toString(),
+                                account.addresses().first(),
                                 email.id().toString()),
                         blob);
     }
 
     /** Whether mail to an address goes to this account. A former owner may hold the same bytes, and only one of the two can have the delivery's fingerprint. */
-    private static boolean isOwner(Store source, StoredAccount account, String recipient) {
+    private boolean isOwner(String recipient) {
         String address = AccountView.plain(recipient.replace("\"", ""));
-        return source.read(reads -> reads.recipient(address))
+        return source.store()
+                .read(reads -> reads.recipient(address))
                 .filter(owner -> owner.id().equals(account.id()))
                 .isPresent();
     }

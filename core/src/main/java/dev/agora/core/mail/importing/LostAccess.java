@@ -19,12 +19,11 @@ record LostAccess(MessageImport.Target cluster, Store source, ImportCounts count
     private static final Logger log = LoggerFactory.getLogger(LostAccess.class);
 
     /** Names what differs between an account of the source and the same one in the cluster. */
-    void compare(AccountId there, AccountId here) {
-        compare(there, here, true);
+    void compare(StoredAccount account, AccountId here) {
+        compare(account, here, true);
     }
 
-    private void compare(AccountId there, AccountId here, boolean withRights) {
-        StoredAccount account = new SourceAccounts(source).get(there);
+    private void compare(StoredAccount account, AccountId here, boolean withRights) {
         AccountDetails details = new AccountDetails(cluster, source, account, counts);
         try {
             cluster.store()
@@ -40,9 +39,9 @@ record LostAccess(MessageImport.Target cluster, Store source, ImportCounts count
     }
 
     /** Names what differs for an account that a merge has made, and so without role and shares; and the aliases that nobody has here. */
-    void compareMerged(AccountId there, AccountId here) {
-        compare(there, here, false);
-        new AccountDetails(cluster, source, new SourceAccounts(source).get(there), counts).tellOfLackingAliases();
+    void compareMerged(StoredAccount account, AccountId here) {
+        compare(account, here, false);
+        new AccountDetails(cluster, source, account, counts).tellOfLackingAliases();
     }
 
     /** Names the accounts that both had when they parted, and that only the cluster still has. */

@@ -36,7 +36,11 @@ record UidClashes(Store cluster, Store directory, Position since) {
     }
 
     private List<Command.RaiseUidValidity> remedies(StoredAccount account, MailReads there, MailReads here) {
-        Optional<AccountId> owner = here.account(account.address()).map(StoredAccount::id);
+        Optional<AccountId> owner = here.account(account.id())
+                .filter(same ->
+                        same.addresses().first().equals(account.addresses().first()))
+                .or(() -> here.account(account.address()))
+                .map(StoredAccount::id);
         if (owner.isEmpty()) {
             return List.of();
         }

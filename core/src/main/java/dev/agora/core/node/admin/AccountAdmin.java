@@ -32,6 +32,7 @@ record AccountAdmin(ReplicatedAccounts accounts) {
                 "x:Account/enable", arguments -> account(edit(arguments).setEnabled(true)),
                 "x:Account/setQuota", this::quota,
                 "x:Account/setAlias", this::alias,
+                "x:Account/rename", this::rename,
                 "x:Account/share", this::share,
                 "x:Account/setRole", this::role,
                 "x:Account/delete", arguments -> account(editAnother(arguments).delete()));
@@ -107,6 +108,11 @@ record AccountAdmin(ReplicatedAccounts accounts) {
         other.ifPresent(spelling ->
                 result.put("warning", "it still gets mail and logs in, as another spelling of " + spelling));
         return result;
+    }
+
+    private JsonNode rename(JsonNode arguments) throws AdminException {
+        refuseDuringRestore("");
+        return account(edit(arguments).rename(AdminHandler.required(arguments, "to")));
     }
 
     private JsonNode share(JsonNode arguments) throws AdminException {

@@ -41,8 +41,7 @@ final class AccountCommands {
         writes.put(Table.ADDRESSES, Keys.text(command.address()), Keys.number(id.value()));
         return new StoredAccount(
                 id,
-                command.address(),
-                List.of(),
+                new StoredAccount.Addresses(command.address(), List.of(), command.address()),
                 command.passwordHash(),
                 StoredAccount.Positions.NONE,
                 DeletedAccounts.firstCounters(writes, skipped),
@@ -65,18 +64,10 @@ final class AccountCommands {
     static OperationResult setAlias(WriteSet writes, Command.SetAlias command) {
         StoredAccount account = account(writes, command.address());
         List<String> aliases = new ArrayList<>(account.aliases());
-        byte[] key = Keys.text(command.alias());
-        byte[] owner = writes.get(Table.ADDRESSES, key);
         boolean isOwn = aliases.contains(command.alias());
         if (command.isPresent() && !isOwn) {
-            if (owner != null) {
-                throw new Refusal(Reason.EXISTS, "'" + command.alias() + "' is an address of an account already");
-            }
-            if (aliases.size() >= MOST_ALIASES) {
-                throw new Refusal(Reason.OVER_QUOTA, "an account has at most " + MOST_ALIASES + " aliases");
-            }
+            claim(writes, account, command.alias());
             aliases.add(command.alias());
-            writes.put(Table.ADDRESSES, key, Keys.number(account.id().value()));
         }
         if (!command.isPresent()) {
             if (!isOwn) {
@@ -84,9 +75,32 @@ final class AccountCommands {
                         Reason.NOT_FOUND, "'" + command.alias() + "' is no alias of '" + account.address() + "'");
             }
             aliases.remove(command.alias());
-            writes.delete(Table.ADDRESSES, key);
+            writes.delete(Table.ADDRESSES, Keys.text(command.alias()));
         }
         return put(writes, account.withAliases(aliases));
+    }
+
+    /** Reserves one more address for an account. */
+    private static void claim(WriteSet writes, StoredAccount account, String address) {
+        if (writes.get(Table.ADDRESSES, Keys.text(address)) != null) {
+            throw new Refusal(Reason.EXISTS, "'" + address + "' is an address of an account already");
+        }
+        if (account.aliases().size() >= MOST_ALIASES) {
+            throw new Refusal(Reason.OVER_QUOTA, "an account has at most " + MOST_ALIASES + " aliases");
+        }
+        writes.put(Table.ADDRESSES, Keys.text(address), Keys.number(account.id().value()));
+    }
+
+    static OperationResult rename(AccountEdit edit, Command.RenameAccount command) {
+        StoredAccount account = edit.account();
+        if (!account.hasAddress(command.address())) {
+            claim(edit.writes(), account, command.address());
+        }
+        List<String> all = new ArrayList<>(account.aliases());
+        all.add(account.address());
+        edit.put(account.withAliases(all).withAddress(command.address()));
+        ObjectCommands.touchFirstIdentity(edit);
+        return new AccountChanged(edit.id());
     }
 
     /** A refusal of the second step undoes the first. */

@@ -34,7 +34,9 @@ record DeliveryCommands(WriteSet writes, Place place, Instant at) {
     }
 
     private Recipient deliver(NewMessage message, Target target) {
-        Optional<StoredAccount> account = writes.reads().account(target.account());
+        Optional<StoredAccount> account = writes.reads()
+                .account(target.account())
+                .filter(found -> target.ownAddress().isEmpty() || found.hasAddress(target.ownAddress()));
         if (account.isEmpty()) {
             return new Recipient(DeliveryOutcome.NO_ACCOUNT, Position.NONE);
         }

@@ -151,6 +151,7 @@ public final class EntryApplier {
                 case Command.SetQuota c -> AccountCommands.setQuota(writes, c);
                 case Command.SetAlias c -> AccountCommands.setAlias(writes, c);
                 case Command.MoveAlias c -> AccountCommands.moveAlias(writes, c);
+                case Command.RenameAccount c -> edit(c.account(), edit -> AccountCommands.rename(edit, c));
                 case Command.DeleteAccount c -> AccountCommands.delete(writes, c, operation.id());
                 case Command.CreateMailbox c -> edit(c.account(), edit -> MailboxCommands.create(edit, c));
                 case Command.DeleteMailbox c ->

@@ -14,6 +14,7 @@ import dev.agora.core.store.row.StoredAppPassword;
 import dev.agora.core.store.row.StoredChange;
 import dev.agora.core.store.row.StoredObject;
 import dev.agora.core.store.row.Table;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,8 @@ final class ObjectCommands {
     private static final int MOST_PUSH_SUBSCRIPTIONS = 100;
     /** Of all identities of an account, and of all its push subscriptions: they are read together, and no quota counts them. */
     private static final int MOST_OCTETS_OF_KIND = 512 * 1024;
+
+    private static final String NO_PROPERTIES = "{}";
 
     private ObjectCommands() {}
 
@@ -40,6 +43,13 @@ final class ObjectCommands {
             }
         }
         return new OperationResult.ObjectsChanged(outcomes);
+    }
+
+    /** Has clients read that identity again, for it shows the account's own address. No limit refuses that. */
+    static void touchFirstIdentity(AccountEdit edit) {
+        Optional<StoredObject> before = edit.reads().object(edit.id(), ObjectKind.IDENTITY, ObjectChange.ONLY);
+        byte[] value = before.map(StoredObject::value).orElse(NO_PROPERTIES.getBytes(StandardCharsets.US_ASCII));
+        var _ = write(edit, ObjectKind.IDENTITY, new ObjectChange(ObjectChange.ONLY, Optional.of(value)), before);
     }
 
     private static long set(AccountEdit edit, ObjectKind kind, ObjectChange change) {
@@ -64,7 +74,15 @@ final class ObjectCommands {
                     change.value().get().length
                             - before.map(old -> old.value().length).orElse(0));
         }
-        count(edit, kind, (isNew ? 1 : 0) - (change.value().isEmpty() ? 1 : 0));
+        if (isNew
+                && edit.writes().number(Table.OBJECTS, Keys.object(edit.id(), kind, 0)) >= ObjectChange.MOST_OF_KIND) {
+            throw new Refusal(Reason.OVER_QUOTA, "an account has at most " + ObjectChange.MOST_OF_KIND + " of them");
+        }
+        return write(edit, kind, change, before);
+    }
+
+    private static long write(AccountEdit edit, ObjectKind kind, ObjectChange change, Optional<StoredObject> before) {
+        count(edit, kind, (change.value().isPresent() ? 1 : 0) - (before.isPresent() ? 1 : 0));
         Position at = edit.log().next();
         long id = change.id() == 0 ? at.value() : change.id();
         Position created = before.map(StoredObject::created).orElse(at);
@@ -118,12 +136,8 @@ final class ObjectCommands {
     /** Keeps the number of objects of a kind, so that no new one has to look at all. */
     private static void count(AccountEdit edit, ObjectKind kind, int more) {
         byte[] key = Keys.object(edit.id(), kind, 0);
-        long count = edit.writes().number(Table.OBJECTS, key) + more;
-        if (more > 0 && count > ObjectChange.MOST_OF_KIND) {
-            throw new Refusal(Reason.OVER_QUOTA, "an account has at most " + ObjectChange.MOST_OF_KIND + " of them");
-        }
         if (more != 0) {
-            edit.writes().put(Table.OBJECTS, key, Keys.number(count));
+            edit.writes().put(Table.OBJECTS, key, Keys.number(edit.writes().number(Table.OBJECTS, key) + more));
         }
     }
 }

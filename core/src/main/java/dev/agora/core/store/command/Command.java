@@ -47,6 +47,9 @@ public sealed interface Command {
     /** Gives an alias of one account to another, so that no mail finds it without an owner; lower case. */
     record MoveAlias(String alias, String from, String to) implements Command {}
 
+    /** Gives an account another own address, which is free or its alias; the former one becomes an alias. Lower case. */
+    record RenameAccount(AccountId account, String address) implements OfAccount {}
+
     /** Deletes an account with all that it has. Its rows go in steps, as a job. */
     record DeleteAccount(String address) implements Command {}
 
@@ -77,11 +80,13 @@ public sealed interface Command {
         /**
          * One recipient.
          *
+         * @param ownAddress the account's own address, if the mail is for that: the account must still have it. Else empty
          * @param mailbox where it goes; the inbox when that is empty, or gone meanwhile
          * @param header lines that precede the message in this copy
          * @param fingerprint 32 bytes, or empty when it is never taken for a repeat
          */
-        public record Target(AccountId account, Optional<MailboxId> mailbox, byte[] header, byte[] fingerprint) {}
+        public record Target(
+                AccountId account, String ownAddress, Optional<MailboxId> mailbox, byte[] header, byte[] fingerprint) {}
     }
 
     /** Stores messages, each in all the mailboxes, in the place of another message if one is named; all or nothing. */

@@ -20,6 +20,7 @@ import dev.agora.core.wireformat.store.IfInStateRecord;
 import dev.agora.core.wireformat.store.MoveAliasRecord;
 import dev.agora.core.wireformat.store.OperationRecord;
 import dev.agora.core.wireformat.store.PurgeRecord;
+import dev.agora.core.wireformat.store.RenameAccountRecord;
 import dev.agora.core.wireformat.store.SetAliasRecord;
 import dev.agora.core.wireformat.store.SetEnabledRecord;
 import dev.agora.core.wireformat.store.SetPasswordRecord;
@@ -82,6 +83,7 @@ public final class CommandCodec {
                         SetEnabledRecord.newBuilder().setAddress(c.address()).setEnabled(c.enabled()));
             case Command.SetAlias c -> record.setSetAlias(record(c));
             case Command.MoveAlias c -> record.setMoveAlias(record(c));
+            case Command.RenameAccount c -> record.setRenameAccount(record(c));
             case Command.DeleteAccount c ->
                 record.setDeleteAccount(DeleteAccountRecord.newBuilder().setAddress(c.address()));
             case Command.CreateMailbox c -> record.setCreateMailbox(MailboxCodec.record(c));
@@ -147,6 +149,7 @@ public final class CommandCodec {
                         r.getSetEnabled().getAddress(), r.getSetEnabled().getEnabled());
             case SET_ALIAS -> setAlias(r.getSetAlias());
             case MOVE_ALIAS -> moveAlias(r.getMoveAlias());
+            case RENAME_ACCOUNT -> renameAccount(r.getRenameAccount());
             case DELETE_ACCOUNT ->
                 new Command.DeleteAccount(r.getDeleteAccount().getAddress());
             case CREATE_MAILBOX -> MailboxCodec.create(r.getCreateMailbox());
@@ -207,6 +210,17 @@ public final class CommandCodec {
 
     private static Command moveAlias(MoveAliasRecord record) {
         return new Command.MoveAlias(record.getAlias(), record.getFrom(), record.getTo());
+    }
+
+    private static RenameAccountRecord record(Command.RenameAccount command) {
+        return RenameAccountRecord.newBuilder()
+                .setAccount(command.account().value())
+                .setAddress(command.address())
+                .build();
+    }
+
+    private static Command renameAccount(RenameAccountRecord record) {
+        return new Command.RenameAccount(new AccountId(record.getAccount()), record.getAddress());
     }
 
     private static Command announced(AnnouncedRecord record) {

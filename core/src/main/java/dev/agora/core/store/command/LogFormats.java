@@ -84,9 +84,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, a refusal lists no flags, a job notes the positions of its first steps only, and no message joins a thread that is in hundreds of mailboxes (ADR 144). */
     public static final int BOUNDED_ROWS = 22;
 
+    /** From this format on, an account can get another own address (ADR 149). */
+    public static final int RENAMED_ACCOUNTS = 23;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            BOUNDED_ROWS,
+            RENAMED_ACCOUNTS,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),
@@ -102,7 +105,8 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
                     Map.entry(Command.SkipIds.class, SKIPPED_IDS),
                     Map.entry(Command.SwapSettings.class, SETTINGS_STATES),
                     Map.entry(Command.RaiseUidValidity.class, RAISED_VALIDITY),
-                    Map.entry(Command.MoveAlias.class, MOVED_ALIASES)));
+                    Map.entry(Command.MoveAlias.class, MOVED_ALIASES),
+                    Map.entry(Command.RenameAccount.class, RENAMED_ACCOUNTS)));
 
     /** Copies the map. */
     public LogFormats {

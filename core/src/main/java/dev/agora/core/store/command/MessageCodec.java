@@ -66,6 +66,7 @@ final class MessageCodec {
         for (Command.Deliver.Target target : command.recipients()) {
             record.addRecipients(DeliverToRecord.newBuilder()
                     .setAccount(target.account().value())
+                    .setOwnAddress(target.ownAddress())
                     .setMailbox(target.mailbox().map(MailboxId::value).orElse(0L))
                     .setHeader(ByteString.copyFrom(target.header()))
                     .setFingerprint(ByteString.copyFrom(target.fingerprint())));
@@ -79,6 +80,7 @@ final class MessageCodec {
                 record.getRecipientsList().stream()
                         .map(target -> new Command.Deliver.Target(
                                 new AccountId(target.getAccount()),
+                                target.getOwnAddress(),
                                 MailboxId.ofStored(target.getMailbox()),
                                 target.getHeader().toByteArray(),
                                 target.getFingerprint().toByteArray()))

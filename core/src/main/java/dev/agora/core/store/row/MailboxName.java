@@ -64,4 +64,12 @@ public final class MailboxName {
     public static boolean isBelow(String name, String above) {
         return name.length() > above.length() && name.startsWith(above) && name.charAt(above.length()) == SEPARATOR;
     }
+
+    /** The name that a mailbox gets when {@code top} takes the place of the inbox and all others go below it; the same name when {@code top} is empty. */
+    public static String below(String top, String name) {
+        if (top.isEmpty()) {
+            return name;
+        }
+        return name.equals(INBOX) ? top : top + SEPARATOR + name;
+    }
 }

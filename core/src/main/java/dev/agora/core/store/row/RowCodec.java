@@ -60,9 +60,11 @@ public final class RowCodec {
 
     /** Bytes of an account. */
     public static byte[] encode(StoredAccount account) {
+        String first = account.addresses().first();
         AccountRow.Builder row = AccountRow.newBuilder()
                 .setAddress(account.address())
                 .addAllAliases(account.aliases())
+                .setFirstAddress(first.equals(account.address()) ? "" : first)
                 .setPasswordHash(account.passwordHash())
                 .setPosition(account.position().value())
                 .setLastMailbox(account.counters().mailbox())
@@ -92,8 +94,10 @@ public final class RowCodec {
         }
         return new StoredAccount(
                 id,
-                row.getAddress(),
-                row.getAliasesList(),
+                new StoredAccount.Addresses(
+                        row.getAddress(),
+                        row.getAliasesList(),
+                        row.getFirstAddress().isEmpty() ? row.getAddress() : row.getFirstAddress()),
                 row.getPasswordHash(),
                 new StoredAccount.Positions(new Position(row.getPosition()), states),
                 new StoredAccount.Counters(

@@ -11,22 +11,29 @@ import java.util.Map;
 /**
  * An account's row.
  *
- * @param address its name; {@code aliases} are more addresses by which it gets mail and logs in
  * @param passwordHash one or more hashes of its password with blanks between them, preceded by {@code !} while the account may not log in
  */
 public record StoredAccount(
         AccountId id,
-        String address,
-        List<String> aliases,
+        Addresses addresses,
         String passwordHash,
         Positions positions,
         Counters counters,
         Storage storage) {
     private static final String DISABLED = "!";
 
-    /** Copies the list. */
-    public StoredAccount {
-        aliases = List.copyOf(aliases);
+    /**
+     * What an account is called, in lower case.
+     *
+     * @param own its name
+     * @param aliases more addresses by which it gets mail and logs in
+     * @param first the name with which it was made. Imports know it by that after a renaming, also when the address has gone to another account
+     */
+    public record Addresses(String own, List<String> aliases, String first) {
+        /** Copies the list. */
+        public Addresses {
+            aliases = List.copyOf(aliases);
+        }
     }
 
     /** The account's last position, and the last position of each type, which JMAP calls a state. */
@@ -66,6 +73,21 @@ public record StoredAccount(
         }
     }
 
+    /** Its own address. */
+    public String address() {
+        return addresses.own;
+    }
+
+    /** Its other addresses. */
+    public List<String> aliases() {
+        return addresses.aliases;
+    }
+
+    /** Whether an address is its own or an alias. */
+    public boolean hasAddress(String address) {
+        return address().equals(address) || aliases().contains(address);
+    }
+
     /** The last position given out in it. */
     public Position position() {
         return positions.last;
@@ -93,26 +115,37 @@ public record StoredAccount(
     }
 
     private StoredAccount withStoredHash(String stored) {
-        return new StoredAccount(id, address, aliases, stored, positions, counters, storage);
+        return new StoredAccount(id, addresses, stored, positions, counters, storage);
     }
 
     /** The same with other aliases. */
     public StoredAccount withAliases(List<String> other) {
-        return new StoredAccount(id, address, other, passwordHash, positions, counters, storage);
+        return withAddresses(new Addresses(address(), other, addresses.first));
+    }
+
+    /** The same with another own address, which is no alias then. */
+    public StoredAccount withAddress(String address) {
+        List<String> others =
+                aliases().stream().filter(alias -> !alias.equals(address)).toList();
+        return withAddresses(new Addresses(address, others, addresses.first));
+    }
+
+    private StoredAccount withAddresses(Addresses other) {
+        return new StoredAccount(id, other, passwordHash, positions, counters, storage);
     }
 
     /** The same at other positions. */
     public StoredAccount movedTo(Positions other) {
-        return new StoredAccount(id, address, aliases, passwordHash, other, counters, storage);
+        return new StoredAccount(id, addresses, passwordHash, other, counters, storage);
     }
 
     /** The same with other counters. */
     public StoredAccount withCounters(Counters other) {
-        return new StoredAccount(id, address, aliases, passwordHash, positions, other, storage);
+        return new StoredAccount(id, addresses, passwordHash, positions, other, storage);
     }
 
     /** The same with other messages, or another quota. */
     public StoredAccount withStorage(Storage other) {
-        return new StoredAccount(id, address, aliases, passwordHash, positions, counters, other);
+        return new StoredAccount(id, addresses, passwordHash, positions, counters, other);
     }
 }

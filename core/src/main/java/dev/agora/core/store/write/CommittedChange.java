@@ -64,6 +64,7 @@ public record CommittedChange(
                         .changeType()
                         .map(type -> moved(set.account(), Set.of(type), applied))
                         .orElse(NOTHING);
+            case Command.RenameAccount rename -> moved(rename.account(), Set.of(ChangeType.IDENTITY), applied);
             case Command.Continue step -> moved(step.account(), applied);
             case Command.Deliver deliver -> delivered(deliver, applied);
             case Command.SetPassword _, Command.SetEnabled _, Command.DeleteAccount _ -> revoked(applied);

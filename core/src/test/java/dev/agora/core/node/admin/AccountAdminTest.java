@@ -132,6 +132,33 @@ class AccountAdminTest {
     }
 
     @Test
+    void renamesToAFreeAddressAndBackToAnAlias() throws AdminException {
+        ReplicatedAccounts.Account before = ada();
+
+        call("rename", read().put("to", "Lovelace@example.org"));
+        assertThat(ada().address()).isEqualTo("lovelace@example.org");
+        assertThat(ada().aliases()).containsExactly(ADA);
+        assertThat(ada().state()).isNotEqualTo(before.state());
+
+        call("rename", read().put("address", "lovelace@example.org").put("to", ADA));
+        assertThat(ada().address()).isEqualTo(ADA);
+        assertThat(ada().aliases()).containsExactly("lovelace@example.org");
+        assertThat(ada().id()).isEqualTo(before.id());
+        assertThat(node.revoked).isEmpty();
+    }
+
+    @Test
+    void renamesToNoAddressThatIsTakenOrGetsNoMail() throws AdminException {
+        addBob();
+
+        assertThatThrownBy(() -> call("rename", read().put("to", "bob@example.org")))
+                .hasMessageContaining("of an account already");
+        assertThatThrownBy(() -> call("rename", read().put("to", "a+b@example.org")))
+                .hasMessageContaining("without '+'");
+        assertThat(ada().address()).isEqualTo(ADA);
+    }
+
+    @Test
     void refusesToDeleteAnAccountByItsAlias() throws AdminException {
         call("setAlias", read());
 

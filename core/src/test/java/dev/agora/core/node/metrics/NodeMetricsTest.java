@@ -85,7 +85,7 @@ class NodeMetricsTest {
         var _ = metrics.scrape();
         try (Spool message = new Spool(() -> Path.of("unused"))) {
             var _ = node.deliveries.deliver(
-                    "", List.of(new Recipient("a@b.c", new AccountId(1), Optional.empty())), message);
+                    "", List.of(new Recipient("a@b.c", new AccountId(1), "", Optional.empty())), message);
         }
         node.logins.count(new LoginOutcome.Denied());
         node.pushes.failed().increment();

@@ -72,7 +72,7 @@ class VerificationTest {
             servers.add(new DigestServer(
                     store, (_, _) -> files.getOrDefault(node, BlobCondition.WHOLE), wire.of(node), Ticker.system()));
         }
-        var target = new Command.Deliver.Target(new AccountId(1), Optional.empty(), new byte[0], new byte[0]);
+        var target = new Command.Deliver.Target(new AccountId(1), "", Optional.empty(), new byte[0], new byte[0]);
         NewMessage large = new NewMessage(new Body.Stored(blob, 100_000), new byte[0], List.of());
         commit(random.operationId(), new Command.CreateAccount("ann@example.org", "hash"));
         commit(random.operationId(), new Command.Deliver(large, List.of(target)));

@@ -189,7 +189,7 @@ class ManyThingsTest {
         node.useLatestFormat();
         node.write(new Command.CreateAccount("bob@example.org", "hash"));
         Command.Deliver toAnn = (Command.Deliver) delivery(1, false);
-        var bob = new Command.Deliver.Target(new AccountId(2), Optional.empty(), new byte[] {'x'}, new byte[0]);
+        var bob = new Command.Deliver.Target(new AccountId(2), "", Optional.empty(), new byte[] {'x'}, new byte[0]);
         Command both = new Command.Deliver(
                 toAnn.message(), List.of(bob, toAnn.recipients().getFirst()));
         long index = node.store.appliedIndex() + 1;
@@ -235,6 +235,7 @@ class ManyThingsTest {
                 message,
                 Stream.generate(() -> new Command.Deliver.Target(
                                 ANN,
+                                "",
                                 Optional.empty(),
                                 new byte[] {'x'},
                                 hasFingerprints ? random.bytes(32) : new byte[0]))

@@ -95,7 +95,7 @@ final class BlobNode implements ReplicatedLog {
 
     /** Applies an entry that names a blob. */
     void name(LargeBlob blob) {
-        var target = new Command.Deliver.Target(new AccountId(1), Optional.empty(), new byte[0], new byte[0]);
+        var target = new Command.Deliver.Target(new AccountId(1), "", Optional.empty(), new byte[0], new byte[0]);
         NewMessage message = new NewMessage(new Body.Stored(blob.blob(), blob.octets()), new byte[0], List.of());
         apply(new Command.Deliver(message, List.of(target)));
     }

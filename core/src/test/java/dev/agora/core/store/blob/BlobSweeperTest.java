@@ -185,7 +185,7 @@ class BlobSweeperTest {
     }
 
     private void deliver() {
-        var target = new Command.Deliver.Target(ACCOUNT, Optional.empty(), new byte[] {'x'}, new byte[0]);
+        var target = new Command.Deliver.Target(ACCOUNT, "", Optional.empty(), new byte[] {'x'}, new byte[0]);
         NewMessage message = new NewMessage(new Body.Stored(blob.blob(), blob.octets()), new byte[0], List.of());
         write(new Command.Deliver(message, List.of(target)));
     }

@@ -47,6 +47,7 @@ public final class SampleCommands {
         all.put("set-enabled", new Command.SetEnabled("ann@example.org", true));
         all.put("set-quota", new Command.SetQuota("ann@example.org", 5_000_000_000L));
         all.put("announced", new Command.Announced(ACCOUNT, MAILBOX, 5_000_000_000L));
+        all.put("rename-account", new Command.RenameAccount(ACCOUNT, "anna@example.org"));
         all.put("move-alias", new Command.MoveAlias("info@example.org", "ann@example.org", "bob@example.org"));
         all.put("set-alias", new Command.SetAlias("ann@example.org", "anna@example.org", true));
         all.put(
@@ -167,8 +168,8 @@ public final class SampleCommands {
         byte[] fingerprint = new byte[32];
         Arrays.fill(fingerprint, (byte) 9);
         return List.of(
-                new Command.Deliver.Target(ACCOUNT, Optional.empty(), bytes("Return-Path: <>\r\n"), fingerprint),
-                new Command.Deliver.Target(new AccountId(4), Optional.of(MAILBOX), bytes("x"), new byte[0]));
+                new Command.Deliver.Target(ACCOUNT, "", Optional.empty(), bytes("Return-Path: <>\r\n"), fingerprint),
+                new Command.Deliver.Target(new AccountId(4), "", Optional.of(MAILBOX), bytes("x"), new byte[0]));
     }
 
     private static NewMessage inline() {

@@ -431,7 +431,7 @@ class RocksStoreTest {
         for (int i = 0; i < count; i++) {
             List<Operation> operations = new ArrayList<>();
             for (int j = 0; j < 3; j++) {
-                var target = new Command.Deliver.Target(FIRST, Optional.empty(), new byte[] {1}, random.bytes(32));
+                var target = new Command.Deliver.Target(FIRST, "", Optional.empty(), new byte[] {1}, random.bytes(32));
                 byte[] bytes = random.bytes(BlobId.BYTES);
                 NewMessage message =
                         new NewMessage(new Body.Inline(BlobId.of(bytes), bytes), new byte[] {2}, List.of());

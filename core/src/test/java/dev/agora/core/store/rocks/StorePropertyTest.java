@@ -316,7 +316,8 @@ class StorePropertyTest {
             byte[] header = new byte[random.below(40)];
             model.add("INBOX", blob, octets + header.length);
             return new Command.Deliver(
-                    message, List.of(new Command.Deliver.Target(account, Optional.empty(), header, random.bytes(32))));
+                    message,
+                    List.of(new Command.Deliver.Target(account, "", Optional.empty(), header, random.bytes(32))));
         }
         model.add(name, blob, octets, "\\Seen");
         var arrival = new Command.Append.Arrival(message, List.of("\\Seen"), Instant.EPOCH);

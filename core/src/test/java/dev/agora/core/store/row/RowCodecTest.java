@@ -44,8 +44,7 @@ class RowCodecTest {
     private static StoredAccount account() {
         return new StoredAccount(
                 ACCOUNT,
-                "ann@example.org",
-                List.of("anna@example.org"),
+                new StoredAccount.Addresses("ann@example.org", List.of("anna@example.org"), "ann@example.org"),
                 "!hash",
                 new StoredAccount.Positions(new Position(99), Map.of(ChangeType.EMAIL, new Position(98))),
                 new StoredAccount.Counters(5, 9, 1_700_000_000, 4),

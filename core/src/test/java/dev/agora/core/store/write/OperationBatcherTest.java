@@ -148,7 +148,7 @@ class OperationBatcherTest {
 
     @Test
     void takesADeliveryToHundredsForABulkChange() throws Exception {
-        var target = new Command.Deliver.Target(new AccountId(1), Optional.empty(), new byte[0], new byte[0]);
+        var target = new Command.Deliver.Target(new AccountId(1), "", Optional.empty(), new byte[0], new byte[0]);
         Command toMany = new Command.Deliver(
                 Bodies.take(BlobId.of(new byte[32]), new byte[1]), Collections.nCopies(500, target));
 

@@ -58,7 +58,7 @@ public final class LmtpFuzz {
                                         address.length() % 4 == 0
                                                 ? new Resolution.NoSuchUser()
                                                 : new Resolution.Found(
-                                                        new Recipient(address, new AccountId(1), Optional.empty())))
+                                                        new Recipient(address, new AccountId(1), "", Optional.empty())))
                                 .text();
             case LmtpAction.Deliver(String sender, var recipients, Spool message) -> {
                 String told = sender + " to " + recipients + ", " + message.octets() + " octets: ";

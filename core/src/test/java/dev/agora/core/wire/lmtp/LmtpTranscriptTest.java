@@ -279,7 +279,7 @@ final class LmtpTranscriptTest {
                     ? new Resolution.NoSuchUser()
                     : address.startsWith("perhaps")
                             ? new Resolution.Unavailable("no majority of the voters is in sight")
-                            : new Resolution.Found(new Recipient(address, new AccountId(1), Optional.empty()));
+                            : new Resolution.Found(new Recipient(address, new AccountId(1), "", Optional.empty()));
         }
 
         @Override

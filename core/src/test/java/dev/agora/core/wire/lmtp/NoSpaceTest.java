@@ -43,7 +43,7 @@ class NoSpaceTest {
         Room room = Room.ofUsers(8 << 20);
         LmtpSession greedy = greeted(room);
         assertThat(mail(greedy)).startsWith("250");
-        Resolution found = new Resolution.Found(new Recipient("x".repeat(512), new AccountId(1), Optional.empty()));
+        Resolution found = new Resolution.Found(new Recipient("x".repeat(512), new AccountId(1), "", Optional.empty()));
         IntStream.range(0, LmtpSession.MOST_RECIPIENTS).forEach(_ -> greedy.resolved(found));
 
         assertThat(Stream.generate(() -> mail(greeted(room))).limit(100))

@@ -81,6 +81,14 @@ function editor(account, passwords, context) {
   // Mail would bounce between taking it away there and adding it here.
   const move = ({ alias, from }) => html`<div class="row">${alias} is an alias of ${from}.
     <button @click=${() => send('setAlias', { alias, from, present: true }, `Mail for ${alias} comes here now.`, document.querySelector('form.alias'))}>Move it here</button></div>`;
+  const rename = async to => {
+    if (await send('rename', { to }, `The account is ${to} now; ${address} is an alias.`)) return;
+    open = to;
+    isSought = true;
+    pager.begin();
+    closeEditor();
+    context.refresh();
+  };
   const on = (method, read, done) => event => {
     event.preventDefault();
     send(method, read(event.target.elements), done, event.target);
@@ -97,8 +105,9 @@ function editor(account, passwords, context) {
     <form class="line alias" @submit=${addAlias} @input=${() => { taken = undefined; draw(); }}>
       <label>Another address<input inputmode="email" autocapitalize="none" spellcheck="false" name="alias" required></label><button>Add</button></form>
     ${taken ? move(taken) : nothing}
-    ${repeat(account.aliases, alias => alias, alias => html`<div class="row">${alias}<button aria-label="Take away ${alias}" @click=${() => send('setAlias', { alias, present: false }, `${alias} is gone.`)}>Take away</button></div>`)}
-    ${address === self ? html`<p class="soft">This is your own account. Another administrator, or the command line, can take its role away, disable it or delete it.</p>` : html`
+    ${repeat(account.aliases, alias => alias, alias => html`<div class="row">${alias}${address === self ? nothing : html`<button aria-label="Make ${alias} its own address" @click=${() => rename(alias)}>Make it the own address</button>`}
+      <button aria-label="Take away ${alias}" @click=${() => send('setAlias', { alias, present: false }, `${alias} is gone.`)}>Take away</button></div>`)}
+    ${address === self ? html`<p class="soft">This is your own account. Another administrator, or the command line, can rename it, take its role away, disable it or delete it.</p>` : html`
     <div class="row"><span>May</span>${[['none', 'only use mail'], ['viewer', 'see this interface'], ['admin', 'change everything']].map(([role, words]) => html`
       <button aria-pressed=${account.role === role} @click=${() => send('setRole', { role }, 'The role is set.')}>${words}</button>`)}</div>
     <div class="row"><button @click=${() => send(account.disabled ? 'enable' : 'disable', {}, account.disabled ? `${address} may log in again.` : `${address} may not log in; mail still comes.`)}>
