@@ -4,6 +4,7 @@ import dev.agora.core.disk.DiskSpace;
 import java.io.IOException;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * How large a backup is; a file that is missing counts as empty.
@@ -12,12 +13,16 @@ import java.util.Optional;
  * @param blobBytes of the large messages
  */
 public record BackupSize(long storeBytes, long blobBytes) {
-    /** Looks at each file without reading it. @throws IOException when the list of files cannot be read */
-    public static BackupSize of(BackupDirectory backup) throws IOException {
+    /** Looks at each file whose name is wanted, without reading it. @throws IOException when the list of files cannot be read */
+    public static BackupSize of(BackupDirectory backup, Predicate<String> isWanted) throws IOException {
         LongSummaryStatistics store = new LongSummaryStatistics();
         LongSummaryStatistics blobs = new LongSummaryStatistics();
-        backup.each((name, _) -> (BackupDirectory.isBlob(name) ? blobs : store)
-                .accept(backup.root().resolve(name).toFile().length()));
+        backup.each((name, _) -> {
+            if (isWanted.test(name)) {
+                (BackupDirectory.isBlob(name) ? blobs : store)
+                        .accept(backup.root().resolve(name).toFile().length());
+            }
+        });
         return new BackupSize(store.getSum(), blobs.getSum());
     }
 

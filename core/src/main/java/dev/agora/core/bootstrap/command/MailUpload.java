@@ -11,6 +11,7 @@ import dev.agora.core.bootstrap.files.MailSource;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Meter;
 import dev.agora.core.runtime.Causes;
+import dev.agora.core.store.row.MailboxName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,6 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Sends the mail of files to the node. Confined to the command, but for the thread that hears what became of the messages. */
 final class MailUpload implements MailSource.Reader {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final String INBOX = "INBOX";
 
     /** More than a message can keep, and less than the node reads as one line. In an mbox the sender may have chosen them. */
     private static final int MOST_FLAG_OCTETS = 40_000;
@@ -124,17 +124,10 @@ final class MailUpload implements MailSource.Reader {
         }
     }
 
-    private String place(String mailbox) {
-        if (into.isEmpty()) {
-            return mailbox;
-        }
-        return mailbox.equals(INBOX) ? into : into + "/" + mailbox;
-    }
-
     @Override
     public void mailbox(String name) throws IOException {
         ObjectNode part = JSON.objectNode();
-        part.putArray("mailboxes").add(place(name));
+        part.putArray("mailboxes").add(MailboxName.below(into, name));
         toNode(() -> parts.send(part));
     }
 
@@ -142,7 +135,7 @@ final class MailUpload implements MailSource.Reader {
     public void begin(MailSource.Found message) throws IOException {
         ObjectNode part = JSON.objectNode().put("source", message.source());
         message.received().ifPresent(received -> part.put("received", received.toEpochMilli()));
-        message.mailboxes().forEach(mailbox -> part.withArray("mailboxes").add(place(mailbox)));
+        message.mailboxes().forEach(mailbox -> part.withArray("mailboxes").add(MailboxName.below(into, mailbox)));
         ArrayNode flags = part.putArray("flags");
         int octets = 0;
         for (String flag : message.flags()) {

@@ -14,8 +14,12 @@ import dev.agora.core.runtime.Causes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,8 +38,21 @@ final class RestoreCommand extends NodeCommand implements Runnable {
             names = "--merge",
             description =
                     "Import accounts and mail of another cluster's backup beside those that are here, whose passwords and"
-                            + " certificate stay.")
+                            + " certificate stay. With --account, give the mail to whoever has the address now.")
     private boolean isMerged;
+
+    @Option(
+            names = "--account",
+            paramLabel = "ADDRESS",
+            description =
+                    "Only this account, with all its mail that the cluster lacks, also what was deleted since. May be given several times.")
+    private List<String> accounts = List.of();
+
+    @Option(
+            names = "--into",
+            paramLabel = "MAILBOX",
+            description = "With --account: takes the place of INBOX; folders go below it.")
+    private String into = "";
 
     @Option(
             names = "--abandon",
@@ -47,6 +64,9 @@ final class RestoreCommand extends NodeCommand implements Runnable {
     public void run() {
         if (directory.isEmpty() != isAbandoned) {
             throw new CommandFailure("run either 'agora restore DIR' or 'agora restore --abandon'", ExitCode.USAGE);
+        }
+        if (accounts.isEmpty() ? !into.isEmpty() : isAbandoned) {
+            throw new CommandFailure("run 'agora restore DIR --account ADDRESS [--into MAILBOX]'", ExitCode.USAGE);
         }
         if (isAbandoned) {
             node.call("x:Backup/abandonRestore", RestoreCommand::abandoned);
@@ -72,13 +92,15 @@ final class RestoreCommand extends NodeCommand implements Runnable {
                     .ifPresent(damage -> environment()
                             .err()
                             .println("warning: " + damage + "; if the right key is refused, remove the line '# key'"));
-            arguments
-                    .put("cluster", label.get("cluster"))
-                    .put("key", label.get("key"))
-                    .put("format", label.get("format"));
-            try (PartChannel parts = node.transfer("x:Backup/restore", arguments)) {
-                send(backup, parts).print(path, this);
-            }
+            arguments.put("cluster", label.get("cluster")).put("format", label.get("format"));
+            ImportReport report = accounts.isEmpty()
+                    ? sendAll(backup, arguments.put("key", label.get("key")))
+                    : sendAccounts(
+                            backup,
+                            arguments
+                                    .put("accounts", String.join(" ", accounts))
+                                    .put("into", into));
+            report.print(path, this);
         } catch (EOFException ended) {
             throw new CommandFailure(
                     "the node ended before the restore was whole: start it, and run this command again");
@@ -87,9 +109,31 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         }
     }
 
-    private ImportReport send(BackupDirectory backup, PartChannel parts) throws IOException, AdminException {
-        JsonNode ready = NodeOptions.next(parts);
-        BackupSize size = BackupSize.of(backup);
+    private ImportReport sendAll(BackupDirectory backup, ObjectNode arguments) throws IOException, AdminException {
+        try (PartChannel parts = node.transfer("x:Backup/restore", arguments)) {
+            send(backup, _ -> true, parts, NodeOptions.next(parts));
+            return ImportReport.read(parts, environment());
+        }
+    }
+
+    /** Sends the store, and then the large messages that the node asks for. */
+    private ImportReport sendAccounts(BackupDirectory backup, ObjectNode arguments) throws IOException, AdminException {
+        try (PartChannel parts = node.transfer("x:Backup/restoreAccounts", arguments)) {
+            send(backup, name -> !BackupDirectory.isBlob(name), parts, NodeOptions.next(parts));
+            Set<String> wanted = new HashSet<>();
+            JsonNode part = NodeOptions.next(parts);
+            for (; part.has("want"); part = NodeOptions.next(parts)) {
+                wanted.add(part.path("want").asText());
+            }
+            send(backup, wanted::contains, parts, part);
+            return ImportReport.read(parts, environment());
+        }
+    }
+
+    /** Sends the files that have a wanted name, once the node has said that it is {@code ready}. */
+    private void send(BackupDirectory backup, Predicate<String> isWanted, PartChannel parts, JsonNode ready)
+            throws IOException {
+        BackupSize size = BackupSize.of(backup, isWanted);
         size.lackOfSpace(ready.path("freeBytes").asLong(Long.MAX_VALUE))
                 .ifPresent(lack -> environment().err().println("warning: " + lack));
         Meter meter = Meter.of(environment(), "files", size.storeBytes() + size.blobBytes());
@@ -97,6 +141,10 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         long[] sent = {0};
         boolean[] hasBlob = {false};
         backup.each((name, digest) -> {
+            hasBlob[0] = BackupDirectory.isBlob(name);
+            if (!isWanted.test(name)) {
+                return;
+            }
             toNode(parts, () -> parts.begin(NodeOptions.noArguments().put("file", nameInside(name))));
             Optional<String> damage = backup.read(name, digest, (bytes, count) -> {
                 toNode(parts, () -> parts.write(bytes, 0, count));
@@ -111,7 +159,6 @@ final class RestoreCommand extends NodeCommand implements Runnable {
                 throw notRestored(damage.get());
             }
             toNode(parts, parts::end);
-            hasBlob[0] = BackupDirectory.isBlob(name);
             meter.count(++files[0]);
         });
         // Large messages are listed behind the store. A list that ends before them may lack a part of it.
@@ -121,7 +168,6 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         }
         toNode(parts, () -> parts.send(NodeOptions.noArguments().put("end", true)));
         meter.end();
-        return ImportReport.read(parts, environment());
     }
 
     private static IOException notRestored(String damage) {

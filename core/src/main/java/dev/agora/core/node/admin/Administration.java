@@ -17,6 +17,7 @@ import dev.agora.core.admin.web.HealthService;
 import dev.agora.core.admin.web.SignIn;
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.EffectiveSetting;
+import dev.agora.core.config.MetricsConfig;
 import dev.agora.core.config.keys.ConfigKey;
 import dev.agora.core.config.keys.ConfigKeys;
 import dev.agora.core.mail.Bodies;
@@ -102,7 +103,7 @@ public final class Administration {
         Supplier<List<HealthCheck>> health = parts.status::checks;
         HttpService open = new MetricsService(
                 MetricsSetup.start(config, closing, parts, health),
-                config.metrics().readers(),
+                config.metrics().enabled() ? config.metrics().readers() : MetricsConfig.Readers.NOBODY,
                 new HealthService(health));
         AdminSite site = new AdminSite(
                 open,
@@ -261,11 +262,18 @@ public final class Administration {
                 new MessageImport.Target(replication.served(), parts.writer, parts.bodies, replication::noSpace),
                 parts.services.mail());
         return new HashMap<>(Map.of(
-                "x:Mail/import", transfer::take,
-                "x:Mail/export", transfer::give,
-                "x:Replica/import", imports::byHand,
-                "x:Backup/create", backups::give,
-                "x:Backup/restore", backups::take));
+                "x:Mail/import",
+                transfer::take,
+                "x:Mail/export",
+                transfer::give,
+                "x:Replica/import",
+                imports::byHand,
+                "x:Backup/create",
+                backups::give,
+                "x:Backup/restore",
+                backups::take,
+                "x:Backup/restoreAccounts",
+                backups::takeAccounts));
     }
 
     /** Asks the other nodes only where there is a doubt, so that a block of an address is not held up. */

@@ -4,17 +4,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.StoredCertificate;
 import dev.agora.core.certificate.StoredCertificates;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.mail.Bodies;
+import dev.agora.core.mail.importing.AccountRestore;
+import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.RandomId;
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.Causes;
@@ -68,8 +72,7 @@ final class Backups {
     private static final String NO_MAJORITY =
             "this node cannot confirm with the others that it has everything; 'agora cluster status' says why";
     private static final String STAYS_DELETED =
-            "; what this cluster has deleted stays deleted: to get that back, restore"
-                    + " to a new node alone, and fetch it from there with 'agora export'";
+            "; what this cluster has deleted stays deleted: to get that back, add --account ADDRESS";
     /** What a backup consists of. */
     private static final Pattern NAME =
             Pattern.compile("store/[A-Za-z0-9_-][A-Za-z0-9._-]*|blobs/[0-9a-f]{2}/[0-9a-f]{62}|" + StoreSecret.FILE);
@@ -303,6 +306,35 @@ final class Backups {
             Told told = new Told(client);
             String summary = isWhole ? restore(theirs, told) : merge(theirs, theirs.equals(cluster), repair, told);
             return JSON.objectNode().put("summary", summary);
+        } catch (UncheckedIOException gone) {
+            throw new IOException(Causes.words(gone), gone);
+        } finally {
+            end();
+        }
+    }
+
+    /** {@code restore --account}: takes the store of a backup, and then asks for the large messages that are needed. */
+    JsonNode takeAccounts(JsonNode arguments, PartChannel client) throws AdminException, IOException {
+        var _ = own();
+        UnusedReplica backup = new UnusedReplica(scratch, cluster(arguments), Optional.empty());
+        requireKnownFormat(arguments.path("format").asInt());
+        parts.imports.requireNoRestoreDue(arguments.path("merge").asBoolean());
+        var request = new AccountRestore.Request(
+                List.of(AdminHandler.required(arguments, "accounts").split(" ", -1)),
+                arguments.path("into").asText(""),
+                arguments.path("merge").asBoolean());
+        begin();
+        try {
+            var _ = receiveAll(client);
+            AccountRestore.Fetch fetch = blobs -> {
+                for (BlobId blob : blobs) {
+                    client.send(JSON.objectNode()
+                            .put("want", BlobFiles.relativePath(blob).toString()));
+                }
+                var _ = receiveAll(client);
+            };
+            return JSON.objectNode()
+                    .put("summary", parts.imports.restoreAccounts(backup, request, fetch, new Told(client)));
         } catch (UncheckedIOException gone) {
             throw new IOException(Causes.words(gone), gone);
         } finally {

@@ -6,6 +6,7 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.mail.Bodies;
+import dev.agora.core.mail.importing.AccountRestore;
 import dev.agora.core.mail.importing.DirectoryImport;
 import dev.agora.core.mail.importing.MessageImport;
 import dev.agora.core.mail.importing.Progress;
@@ -14,7 +15,6 @@ import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.Reason;
 import dev.agora.core.raft.directory.DataLoss;
 import dev.agora.core.raft.directory.SetAside;
-import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
@@ -178,14 +178,17 @@ final class Imports implements AutoCloseable {
     }
 
     private synchronized String run(DirectoryImport work, UnusedReplica replica) throws IOException {
+        Optional<History> own = catchUpWith(replica) ? Optional.of(store.history()) : Optional.empty();
+        return run(work, replica, own);
+    }
+
+    /** Catches up, and returns whether a replica is of this cluster. */
+    private boolean catchUpWith(UnusedReplica replica) throws IOException {
         if (!writer.catchUp()) { // By an old history, mail that was deleted since would count as new.
             throw new IOException(
                     "this node has not caught up with the cluster: try again when 'agora cluster explain' finds nothing wrong");
         }
-        LogStatus status = replicated.status();
-        boolean isOwn = status.cluster().filter(replica.cluster()::equals).isPresent();
-        Optional<History> own = isOwn ? Optional.of(store.history()) : Optional.empty();
-        return run(work, replica, own);
+        return replicated.status().cluster().filter(replica.cluster()::equals).isPresent();
     }
 
     private String run(DirectoryImport work, UnusedReplica replica, Optional<History> own) throws IOException {
@@ -322,6 +325,25 @@ final class Imports implements AutoCloseable {
         String summary = run(asked(progress).ofBackup(), new UnusedReplica(folder, cluster, Optional.empty()));
         end(MERGE + cluster);
         return summary;
+    }
+
+    /** Refuses single accounts while the cluster needs a whole backup, or may need one and the operator does not insist. */
+    void requireNoRestoreDue(boolean insists) throws AdminException {
+        if (beingRestored().isPresent()) {
+            throw new AdminException("a restore has not ended. Let it end, or give it up by 'agora restore --abandon'");
+        }
+        if (!insists && lacksItsData()) {
+            throw new AdminException(
+                    "this cluster has no accounts. With its first one, mail for all other addresses is refused for good:"
+                            + " restore the whole backup, or add --merge if only these accounts are wanted");
+        }
+    }
+
+    /** Brings single accounts back from a backup; returns what it came to. */
+    synchronized String restoreAccounts(
+            UnusedReplica backup, AccountRestore.Request request, AccountRestore.Fetch fetch, Progress progress)
+            throws IOException {
+        return new AccountRestore(target, request, progress).run(backup, catchUpWith(backup), fetch);
     }
 
     /** {@code import}: the directory that an operator names, on this machine. */

@@ -162,7 +162,8 @@ public record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remot
                     throw refusal();
                 });
             }
-            for (String command : List.of("x:Replica/import", "x:Backup/create", "x:Backup/restore")) {
+            for (String command :
+                    List.of("x:Replica/import", "x:Backup/create", "x:Backup/restore", "x:Backup/restoreAccounts")) {
                 transfers.put(command, (_, _) -> {
                     throw refusal();
                 });

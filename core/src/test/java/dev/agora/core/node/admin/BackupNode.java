@@ -74,7 +74,13 @@ final class BackupNode implements AutoCloseable {
                 new AdminServer.Commands(
                         Map.of("x:Backup/abandonRestore", backups::abandon),
                         Map.of(),
-                        Map.of("x:Backup/create", backups::give, "x:Backup/restore", backups::take)),
+                        Map.of(
+                                "x:Backup/create",
+                                backups::give,
+                                "x:Backup/restore",
+                                backups::take,
+                                "x:Backup/restoreAccounts",
+                                backups::takeAccounts)),
                 AdminServers.NO_TRAIL);
     }
 

@@ -311,7 +311,7 @@ class BackupsIT {
 
             assertThat(run("restore", "saved")).as(command.err()).isZero();
 
-            assertThat(command.out()).contains("0 messages stored", "stays deleted", "agora export");
+            assertThat(command.out()).contains("0 messages stored", "stays deleted", "--account");
         }
     }
 
