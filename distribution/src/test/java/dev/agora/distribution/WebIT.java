@@ -238,6 +238,13 @@ class WebIT {
         assertThatThrownBy(() -> node.ask("x:Coordinator/test", misshapen)).hasMessageContaining("must be an object");
         misshapen.removeAll().putObject("fields").put("addresses", "host:4222");
         assertThatThrownBy(() -> node.ask("x:Coordinator/test", misshapen)).hasMessageContaining("need a type");
+        misshapen
+                .put("type", "Nats")
+                .putObject("fields")
+                .putArray("addresses")
+                .add("host:4222")
+                .addObject();
+        assertThatThrownBy(() -> node.ask("x:Coordinator/test", misshapen)).hasMessageContaining("a list of these");
         assertThatThrownBy(() -> node.ask("x:Account/delete", mailOnly.put("ifinstate", "0")))
                 .hasMessageContaining("did you mean 'ifInState'?");
     }
@@ -394,9 +401,9 @@ class WebIT {
     }
 
     private static void renamesAndKeepsTheRowOpen(WebPage page) {
-        page.press("Make info@agora.example its own address");
+        page.press("Rename to info@agora.example");
         page.awaitText("The account is info@agora.example now");
-        page.press("Make " + OTHER + " its own address");
+        page.press("Rename to " + OTHER);
         page.await("[aria-label='Take away info@agora.example']");
     }
 

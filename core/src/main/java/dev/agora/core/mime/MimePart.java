@@ -78,7 +78,7 @@ public final class MimePart {
         if (structure.embedded().isEmpty()) {
             return structure.decodedOctets();
         }
-        // No octet may come of megabytes of line breaks, so no limit on sizes bounds this.
+        // Megabytes of soft line breaks decode to nothing, so no limit on sizes bounds this work.
         return TransferEncoding.changesOctets(encoding)
                 ? Turns.whole(() -> TransferEncoding.decodedOctets(encoding, body()))
                 : body().size();

@@ -109,7 +109,8 @@ class MainTest extends OnCommandLine {
             {"config", "dns", "example.org", "--host=mail.example.org", "--imap.tls-port=9993"},
             {"config", "dns", "example.org", "--host=mail.example.org", "--jmap.url=https://proxy.example.org"},
             {"config", "show", "--json", "--encryption-key", "abcdefghijklmnopqrst"},
-            {"cluster", "key", "generate"}
+            {"cluster", "key", "generate"},
+            {"cluster", "key", "generate", "--json"}
         }) {
             assertThat(run(arguments)).as(String.join(" ", arguments)).isEqualTo(ExitCode.OK);
         }
@@ -117,6 +118,7 @@ class MainTest extends OnCommandLine {
                 .contains("_imaps._tcp.example.org.           SRV   0 1 9993 mail.example.org.")
                 .contains("SRV   0 1 443 proxy.example.org.", "\"data\" : \"0 1 465 mail.example.org.\"")
                 .contains("cluster.rpc-port", "peer-ping-interval", "command line --rpc-port", "***")
+                .contains("{\"key\":\"")
                 .doesNotContain("abcdefghijklmnopqrst");
     }
 

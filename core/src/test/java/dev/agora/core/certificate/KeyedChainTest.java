@@ -22,6 +22,7 @@ import java.security.KeyPairGenerator;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.bouncycastle.asn1.ASN1Object;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
@@ -225,6 +226,18 @@ class KeyedChainTest {
         FileTime time = FileTime.from(NOW); // Some tools give each file the same time.
         Files.setLastModifiedTime(chainFile, time);
         Files.setLastModifiedTime(keyFile, time);
+    }
+
+    @Test
+    void isForTheLastOfHundredsOfNames() {
+        TlsMaterial made = make(
+                1,
+                IntStream.range(0, 250)
+                        .mapToObj(number -> number + ".example.org")
+                        .toArray(String[]::new));
+
+        assertThat(KeyedChain.of(made.chainPem(), made.privateKeyPem()).isFor("249.example.org"))
+                .isTrue();
     }
 
     private static TlsMaterial make(int seed, String... names) {

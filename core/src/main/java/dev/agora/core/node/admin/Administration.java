@@ -261,19 +261,13 @@ public final class Administration {
         MailTransfer transfer = new MailTransfer(
                 new MessageImport.Target(replication.served(), parts.writer, parts.bodies, replication::noSpace),
                 parts.services.mail());
-        return new HashMap<>(Map.of(
-                "x:Mail/import",
-                transfer::take,
-                "x:Mail/export",
-                transfer::give,
-                "x:Replica/import",
-                imports::byHand,
-                "x:Backup/create",
-                backups::give,
-                "x:Backup/restore",
-                backups::take,
-                "x:Backup/restoreAccounts",
-                backups::takeAccounts));
+        return new HashMap<>(Map.ofEntries(
+                Map.entry("x:Mail/import", transfer::take),
+                Map.entry("x:Mail/export", transfer::give),
+                Map.entry("x:Replica/import", imports::byHand),
+                Map.entry("x:Backup/create", backups::give),
+                Map.entry("x:Backup/restore", backups::take),
+                Map.entry("x:Backup/restoreAccounts", backups::takeAccounts)));
     }
 
     /** Asks the other nodes only where there is a doubt, so that a block of an address is not held up. */

@@ -315,7 +315,7 @@ final class Backups {
 
     /** {@code restore --account}: takes the store of a backup, and then asks for the large messages that are needed. */
     JsonNode takeAccounts(JsonNode arguments, PartChannel client) throws AdminException, IOException {
-        var _ = own();
+        var _ = own(); // Refuses a node without a majority before any file is sent.
         UnusedReplica backup = new UnusedReplica(scratch, cluster(arguments), Optional.empty());
         requireKnownFormat(arguments.path("format").asInt());
         parts.imports.requireNoRestoreDue(arguments.path("merge").asBoolean());

@@ -105,7 +105,7 @@ function editor(account, passwords, context) {
     <form class="line alias" @submit=${addAlias} @input=${() => { taken = undefined; draw(); }}>
       <label>Another address<input inputmode="email" autocapitalize="none" spellcheck="false" name="alias" required></label><button>Add</button></form>
     ${taken ? move(taken) : nothing}
-    ${repeat(account.aliases, alias => alias, alias => html`<div class="row">${alias}${address === self ? nothing : html`<button aria-label="Make ${alias} its own address" @click=${() => rename(alias)}>Make it the own address</button>`}
+    ${repeat(account.aliases, alias => alias, alias => html`<div class="row">${alias}${address === self ? nothing : html`<button aria-label="Rename to ${alias}" @click=${() => rename(alias)}>Rename to this</button>`}
       <button aria-label="Take away ${alias}" @click=${() => send('setAlias', { alias, present: false }, `${alias} is gone.`)}>Take away</button></div>`)}
     ${address === self ? html`<p class="soft">This is your own account. Another administrator, or the command line, can rename it, take its role away, disable it or delete it.</p>` : html`
     <div class="row"><span>May</span>${[['none', 'only use mail'], ['viewer', 'see this interface'], ['admin', 'change everything']].map(([role, words]) => html`
