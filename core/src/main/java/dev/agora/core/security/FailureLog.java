@@ -70,10 +70,15 @@ final class FailureLog {
     synchronized Map<String, Long> after(String name, int mostEntries) {
         NavigableMap<String, Map<FailureSpan, Long>> first = new TreeMap<>();
         for (FailureKind kind : FailureKind.values()) {
-            kind.clientAt(name).ifPresent(client -> first.putAll(page(kind, client, mostEntries)));
+            kind.clientAt(name).ifPresent(last -> first.putAll(page(kind, last, mostEntries)));
         }
         Map<String, Long> counts = new LinkedHashMap<>();
-        first.forEach((key, spans) -> counts.putAll(counts.size() < mostEntries ? keys(key, spans) : Map.of()));
+        for (var client : first.entrySet()) {
+            if (counts.size() >= mostEntries) {
+                break;
+            }
+            counts.putAll(keys(client.getKey(), client.getValue()));
+        }
         return counts;
     }
 
