@@ -237,12 +237,7 @@ public final class NodeAssembly {
         OperationWriter writer = writer(replication);
         closing.add("former keys", FormerKeys.start(replication, writer));
         PositionNotifier notifier = notifier(replication);
-        PasswordLogins logins = new PasswordLogins(
-                replication.served(),
-                writer,
-                random,
-                NodeSecurity.policy(config, node::hasOpened),
-                replication.raft().dataLoss()::isImportDue);
+        PasswordLogins logins = logins(replication, writer, NodeSecurity.policy(config, node::hasOpened));
         relay.connect(notifier, bus, logins);
         bus.listen(relay);
         closing.add("untold changes", UntoldChanges.start(replication, writer, bus));
@@ -291,7 +286,13 @@ public final class NodeAssembly {
                         bus::omitEvent,
                         node::ends),
                 sources);
+        closing.add("waiting logins", logins::stop);
         return listeners;
+    }
+
+    private PasswordLogins logins(Replication replication, OperationWriter writer, PasswordLogins.Policy policy) {
+        return new PasswordLogins(
+                replication.served(), writer, random, policy, replication.raft().dataLoss()::isImportDue);
     }
 
     private PositionNotifier notifier(Replication replication) {

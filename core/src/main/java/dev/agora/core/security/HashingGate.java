@@ -1,10 +1,8 @@
 package dev.agora.core.security;
 
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -14,29 +12,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Hashes a few passwords at a time and lets a bounded number wait. Users who logged in before from where they are now go first, then clients that have not failed
- * lately, so that an honest login waits for one computation however many guess; and a client whose logins fail has few places to wait in. Safe for all threads.
- */
+/** Hashes a few passwords at a time, those of the best {@link Standing} first, so that an honest login waits for one computation however many guess. Safe for all threads. */
 final class HashingGate {
     private static final int FEWEST_THREADS = 2;
     /** A thread hashes in 19 MiB, so all of them take about a seventh of the heap. */
     private static final long HEAP_BYTES_OF_A_THREAD = 128L << 20;
 
-    private static final int MAX_WAITING = 64;
-    private static final int MAX_WAITING_OF_FAILED = 8;
     private static final Duration KEPT_THREADS = Duration.ofSeconds(5);
 
-    private final Duration patience;
     private final AtomicLong numbers = new AtomicLong();
-    private final Map<Object, Integer> waiting = new ConcurrentHashMap<>();
 
     /** The system takes turns with these, as it cannot with virtual threads: hashing holds up nobody who reads mail. */
     private final ThreadPoolExecutor threads;
 
-    /** @param patience how long a client waits for its turn */
-    HashingGate(Duration patience, int atATime) {
-        this.patience = patience;
+    HashingGate(int atATime) {
         this.threads = new ThreadPoolExecutor(
                 atATime,
                 atATime,
@@ -52,7 +41,7 @@ final class HashingGate {
         return (int) Math.max(FEWEST_THREADS, Math.min(processors / 2, heapBytes / HEAP_BYTES_OF_A_THREAD));
     }
 
-    /** A client's priority, highest first. Each priority has its own places in the queue. */
+    /** A client's priority, highest first. */
     enum Standing {
         /** This user logged in from there before. */
         FAMILIAR,
@@ -62,37 +51,14 @@ final class HashingGate {
         FAILED
     }
 
-    /** The address and priority of a client whose password is to be hashed. */
-    record Guest(AddressRange client, Standing standing) {}
-
-    /** Runs {@code work} in its turn; empty when too many wait or the turn did not come in time. */
-    <T> Optional<T> run(Guest guest, Callable<T> work) {
-        boolean isIn = begin(guest, guest.standing == Standing.FAILED ? MAX_WAITING_OF_FAILED : MAX_WAITING);
-        boolean hasPlace = begin(guest.standing, MAX_WAITING);
-        try {
-            return isIn && hasPlace
-                    ? await(new Turn<>(guest.standing, numbers.incrementAndGet(), work))
-                    : Optional.empty();
-        } finally {
-            end(guest);
-            end(guest.standing);
-        }
-    }
-
     /** How many have their turn or stand in the queue for it. */
     int waiting() {
         return threads.getActiveCount() + threads.getQueue().size();
     }
 
-    private boolean begin(Object who, int most) {
-        return waiting.merge(who, 1, Integer::sum) <= most;
-    }
-
-    private void end(Object who) {
-        waiting.computeIfPresent(who, (_, count) -> count == 1 ? null : Integer.valueOf(count - 1));
-    }
-
-    private <T> Optional<T> await(Turn<T> turn) {
+    /** Runs {@code work} in its turn; empty when that did not come within {@code patience}. The caller bounds how many wait. */
+    <T> Optional<T> run(Standing standing, Duration patience, Callable<T> work) {
+        Turn<T> turn = new Turn<>(standing, numbers.incrementAndGet(), work);
         threads.execute(turn);
         try {
             return Optional.of(turn.get(patience));

@@ -3,6 +3,10 @@ package dev.agora.core.security;
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.agora.core.runtime.Caches;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** Remembers who has logged in from where, and where logins fail. That decides a client's place at the {@link HashingGate}. Safe for all threads. */
 final class LoginHistory {
@@ -11,7 +15,10 @@ final class LoginHistory {
     /** So many wrong passwords end a user's precedence. Else any user could keep the gate busy with guesses at their own password. */
     private static final int MOST_MISTAKES = 3;
 
-    /** Where a login failed or could not be confirmed within the last hour, and none succeeded since; false where it only found the queue full. */
+    /** So many logins of one address may wait before it is taken for a guesser. Its users then wait too, and nothing else befalls them. */
+    private static final int MOST_UNDECIDED = 32;
+
+    /** Where a login failed within the last hour, and none succeeded since; false where it was only told to try again. */
     private final Cache<AddressRange, Boolean> failed = Caches.builder()
             .maximumSize(MOST_REMEMBERED)
             .expireAfterWrite(Duration.ofHours(1))
@@ -21,9 +28,27 @@ final class LoginHistory {
     private final Cache<ClientLogin, Integer> familiar =
             Caches.builder().maximumSize(MOST_REMEMBERED).build();
 
-    /** Whether the client may be guessing at this user's password. */
+    /** Logins that memory had no answer for and that have none yet, by address and by {@link ClientLogin}. */
+    private final Map<Object, Integer> undecided = new ConcurrentHashMap<>();
+
+    /** Whether the client may be guessing at this user's password. Guesses that come at once count before the first of them has failed. */
     boolean mayGuess(AddressRange client, String name) {
-        return failed.getIfPresent(client) != null && familiar.getIfPresent(ClientLogin.of(client, name)) == null;
+        ClientLogin login = ClientLogin.of(client, name);
+        return familiar.getIfPresent(login) != null
+                ? undecided.getOrDefault(login, 0) >= MOST_MISTAKES
+                : failed.getIfPresent(client) != null || undecided.getOrDefault(client, 0) >= MOST_UNDECIDED;
+    }
+
+    /** Counts a login while {@code decision} runs. */
+    <T> T whileUndecided(AddressRange client, String name, Supplier<T> decision) {
+        List<Object> keys = List.of(client, ClientLogin.of(client, name));
+        keys.forEach(key -> undecided.merge(key, 1, Integer::sum));
+        try {
+            return decision.get();
+        } finally {
+            keys.forEach(key ->
+                    undecided.computeIfPresent(key, (_, count) -> count == 1 ? null : Integer.valueOf(count - 1)));
+        }
     }
 
     HashingGate.Standing standing(AddressRange client, String name) {
@@ -51,12 +76,8 @@ final class LoginHistory {
                         (_, before) -> before + 1 < MOST_MISTAKES ? Integer.valueOf(before + 1) : null);
     }
 
-    void unconfirmed(AddressRange client) {
-        failed.put(client, true);
-    }
-
-    /** The queue was full. That must not let the client guess at the passwords that are remembered. */
-    void turnedAway(AddressRange client) {
+    /** The queue was full, or the cluster confirmed nothing. That is no failure, but it must not let the client guess at the passwords that are remembered. */
+    void unanswered(AddressRange client) {
         failed.asMap().putIfAbsent(client, false);
     }
 }

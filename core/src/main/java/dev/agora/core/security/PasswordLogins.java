@@ -7,6 +7,8 @@ import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.Caches;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.row.StoredAccount;
@@ -21,15 +23,15 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Verifies passwords against the replicated store. Verified passwords are remembered for a short while under a hash with a secret of this
  * process that covers the stored hash, so a changed password is never answered from memory on any node. May block. Safe for all threads.
  */
 public final class PasswordLogins implements Authenticator {
-    private static final HashingGate.Guest ADMINISTRATION =
-            new HashingGate.Guest(AddressRange.of(InetAddress.getLoopbackAddress()), HashingGate.Standing.FAMILIAR);
-
+    private static final Logger log = LoggerFactory.getLogger(PasswordLogins.class);
     private static final Duration REMEMBERED = Duration.ofMinutes(5);
     private static final int MAX_REFUSED = 10_000;
     /** Each takes some 200 bytes. */
@@ -40,16 +42,21 @@ public final class PasswordLogins implements Authenticator {
     /** A client is better served by a late answer of a busy cluster than by one that has it try again. A node that knows itself cut off does not wait. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+    /** For a hash. Mail programs and proxies wait a minute or more for an answer. */
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(45);
+
     private final Store store;
     private final OperationWriter writer;
     private final RandomSource random;
     private final Policy policy;
     private final BooleanSupplier isImportDue;
-    private final HashingGate gate = new HashingGate(
-            Duration.ofSeconds(10),
+    private final LoginQueue queue = new LoginQueue(
             HashingGate.threads(
                     Runtime.getRuntime().availableProcessors(),
-                    Runtime.getRuntime().maxMemory()));
+                    Runtime.getRuntime().maxMemory()),
+            LONGEST_WAIT,
+            Ticker.system());
+    private final Repeats turnedAway = new Repeats(Duration.ofSeconds(10));
     private final LoginHistory history = new LoginHistory();
     private final byte[] secret;
     private final String decoy;
@@ -124,66 +131,96 @@ public final class PasswordLogins implements Authenticator {
             }
             return known.get().login;
         }
+        Attempt attempt = new Attempt(name, password, client, mayGuess, revocationsBefore);
+        return remembered.isPresent()
+                ? confirm(attempt, known.map(Candidate::login))
+                : history.whileUndecided(client, name, () -> confirm(attempt, Optional.empty()));
+    }
+
+    /** A login, and what held when it came. */
+    private record Attempt(String name, String password, AddressRange client, boolean mayGuess, long revocations) {
+        @Override
+        public String toString() {
+            return name + " from " + client;
+        }
+    }
+
+    /** Asks the other nodes first. A login that is {@code remembered} from an earlier period holds while they are out of reach. */
+    private LoginOutcome confirm(Attempt attempt, Optional<LoginOutcome.Accepted> remembered) {
         long now = period.get();
         Freshness freshness = remembered.isPresent() ? writer.freshness() : freshness();
-        if (freshness == Freshness.UNCONFIRMED
-                && known.isPresent()
-                && remembered.isPresent()
-                && revocations.get() == revocationsBefore) {
-            return known.get().login;
+        if (freshness == Freshness.UNCONFIRMED && remembered.isPresent() && revocations.get() == attempt.revocations) {
+            return remembered.get();
         }
-        if (!mayAccept(freshness, name)) {
-            history.unconfirmed(client);
+        if (!mayAccept(freshness, attempt.name)) {
+            history.unanswered(attempt.client);
             return unconfirmed();
         }
-        return compare(name, password, client, freshness, mayGuess, (login, account) -> {
+        return compare(attempt, freshness, (login, account) -> {
             verified.put(login, new Verified(account, now));
-            if (revocations.get() != revocationsBefore) {
+            if (revocations.get() != attempt.revocations) {
                 verified.invalidate(login);
             }
         });
     }
 
     /** Compares a password with the hash that this replica has; {@code remember} gets the cache's key for one that fits. */
-    private LoginOutcome compare(
-            String name,
-            String password,
-            AddressRange client,
-            Freshness freshness,
-            boolean mayGuess,
-            BiConsumer<String, AccountId> remember) {
+    private LoginOutcome compare(Attempt attempt, Freshness freshness, BiConsumer<String, AccountId> remember) {
+        String name = attempt.name;
+        String password = attempt.password;
+        AddressRange client = attempt.client;
         boolean isNewest = freshness == Freshness.NEWEST;
         boolean isAwaited = isAwaited(name, AppSecret.hasForm(password));
         Optional<Candidate> usable = candidate(name, password);
         // Without an account the same work is done, so that the time does not tell.
         String hash = usable.map(Candidate::hash).orElse(decoy);
-        // A client that opens several connections at once, or comes back, waits for one computation.
         String login = cacheKey(name, password, hash);
         if (refused.getIfPresent(login) != null || (usable.isEmpty() && isRestingDevice(name, password))) {
             return isNewest ? denied(isAwaited, true) : unconfirmed();
         }
 
-        Optional<Boolean> fits = usable.filter(Candidate::isAppPassword).isPresent()
-                        || (!mayGuess && verified.getIfPresent(login) != null)
-                ? Optional.of(true)
-                : gate.run(
-                        new HashingGate.Guest(client, history.standing(client, name)),
-                        () -> verified.getIfPresent(login) != null
-                                || (refused.getIfPresent(login) == null && PasswordHash.fits(password, hash)));
+        boolean isKnown = usable.filter(Candidate::isAppPassword).isPresent()
+                || (!attempt.mayGuess && verified.getIfPresent(login) != null);
+        Optional<Boolean> fits = isKnown ? Optional.of(true) : fitsInTurn(name, password, client, hash);
         if (fits.isEmpty()) {
-            history.turnedAway(client);
-            return new LoginOutcome.Unavailable("too many logins are being verified: try again later");
+            return turnAway(client);
         }
         if (usable.isEmpty() || !fits.get()) {
             boolean isRepeat = refused.asMap().putIfAbsent(login, true) != null; // Of a connection beside this one.
             history.denied(client, name);
             return isNewest ? denied(isAwaited, isRepeat) : unconfirmed();
         }
+        if (!isKnown
+                && !isCurrent(usable.get().login.account(), usable.get().login.credential())) {
+            return new LoginOutcome.Unavailable("the account was changed while this login waited: try again");
+        }
         remember.accept(login, usable.get().login.account());
         if (!usable.get().isAppPassword) { // Whoever finds a phone must not be trusted to know the main password.
             history.accepted(client, name);
         }
         return usable.get().login;
+    }
+
+    private Optional<Boolean> fitsInTurn(String name, String password, AddressRange client, String hash) {
+        String login = cacheKey(name, password, hash);
+        return queue.fits(
+                client,
+                login,
+                () -> history.standing(client, name),
+                () -> verified.getIfPresent(login) != null
+                        || (refused.getIfPresent(login) == null && PasswordHash.fits(password, hash)));
+    }
+
+    private LoginOutcome turnAway(AddressRange client) {
+        history.unanswered(client);
+        long times = queue.isStopped() ? 0 : turnedAway.next();
+        if (times > 0) {
+            log.warn(
+                    "{} logins were told to try again, the last one from {}: too many wait for their password to be hashed, or wrong passwords come from there; app passwords need no hash",
+                    times,
+                    client);
+        }
+        return new LoginOutcome.Unavailable("too many logins are being verified: try again later");
     }
 
     /** The devices of a disabled account go on with their app passwords. Those are no guesses, and must not have their office blocked. */
@@ -306,6 +343,11 @@ public final class PasswordLogins implements Authenticator {
         return writer.catchUp();
     }
 
+    /** Tells the logins that wait for a hash, and all further ones, to try again: the node stops. */
+    public void stop() {
+        queue.stop();
+    }
+
     /** Revocations may have been missed: from now on a verified login is accepted without the other nodes only while they are out of reach. */
     public void doubtVerified() {
         period.incrementAndGet();
@@ -330,7 +372,7 @@ public final class PasswordLogins implements Authenticator {
 
     /** What is stored of a new password; empty when too many are being hashed. */
     Optional<String> hash(String password) {
-        return gate.run(ADMINISTRATION, () -> hashes(password));
+        return queue.hash(() -> hashes(password));
     }
 
     private String hashes(String password) {

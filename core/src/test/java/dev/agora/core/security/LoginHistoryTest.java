@@ -24,4 +24,12 @@ class LoginHistoryTest {
         assertThat(history.standing(OFFICE, "ann")).isEqualTo(Standing.FAILED);
         assertThat(history.standing(OFFICE, "bob")).isEqualTo(Standing.FAMILIAR);
     }
+
+    @Test
+    void takesNoSlowElectionForAFailure() {
+        history.unanswered(OFFICE);
+
+        assertThat(history.standing(OFFICE, "ann")).isEqualTo(Standing.NEW);
+        assertThat(history.mayGuess(OFFICE, "ann")).isTrue();
+    }
 }

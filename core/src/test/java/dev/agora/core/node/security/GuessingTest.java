@@ -7,6 +7,7 @@ import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.node.metrics.LoginCounts;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.security.AddressPolicy;
@@ -14,6 +15,7 @@ import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.AppPasswords;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.security.PasswordLogins;
 import dev.agora.core.security.SecurityNode;
 import dev.agora.core.session.Sessions;
 import java.net.InetAddress;
@@ -21,10 +23,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ways around the count of failed logins. */
 final class GuessingTest {
@@ -122,5 +132,36 @@ final class GuessingTest {
         assertThat(logins.verify("bob@example.org", "his own", office)).isInstanceOf(LoginOutcome.Unavailable.class);
 
         assertThat(logins.verify(ANN, "her own", office)).isInstanceOf(LoginOutcome.Accepted.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.1, 3", "198.51.100.1, 32"})
+    void answersNoGuessFromMemoryWhileOthersWait(String address, int guesses) {
+        AtomicInteger compared = new AtomicInteger();
+        Semaphore goOn = new Semaphore(1);
+        // Each login that memory does not answer asks this before it is hashed.
+        BooleanSupplier isImportDue = () -> {
+            compared.incrementAndGet();
+            goOn.acquireUninterruptibly();
+            return false;
+        };
+        var held = new PasswordLogins(
+                node.store, node.writer, RandomSource.secure(), PasswordLogins.Policy.STANDARD, isImportDue);
+        assertThat(held.verify(ANN, "her own", HOME)).isInstanceOf(LoginOutcome.Accepted.class);
+        InetAddress guesser = InetAddress.ofLiteral(address);
+
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            try {
+                IntStream.range(0, guesses)
+                        .forEach(guess -> threads.execute(() -> held.verify(ANN, "guess " + guess, guesser)));
+                await().atMost(Duration.ofMinutes(1)).until(() -> compared.get() == 1 + guesses);
+                threads.execute(() -> held.verify(ANN, "her own", guesser));
+
+                await().atMost(Duration.ofMinutes(1)).until(() -> compared.get() == 2 + guesses);
+            } finally {
+                held.stop();
+                goOn.release(guesses + 1);
+            }
+        }
     }
 }
