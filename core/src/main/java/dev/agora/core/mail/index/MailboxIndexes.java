@@ -45,6 +45,11 @@ public final class MailboxIndexes {
         return next.uids();
     }
 
+    /** Whether a mailbox has an index of a keyword, however old. */
+    public boolean hasKeyword(Mailbox mailbox, String keyword) {
+        return keywords.asMap().containsKey(new Keyword(mailbox, keyword));
+    }
+
     /** The indexes of a mailbox with so many messages, for one command. {@code name} may read the store, and is called only when an index is needed. */
     public IndexedMailbox of(Supplier<Mailbox> name, long messages, Workspace workspace) {
         return new IndexedMailbox(this, name, messages, workspace);

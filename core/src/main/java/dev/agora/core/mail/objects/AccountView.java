@@ -223,9 +223,10 @@ public final class AccountView {
         return new FlaggedEmails(messages, mailbox, with, without);
     }
 
-    /** The messages of a mailbox, or of all, that have a keyword; empty when they must be looked for one by one. See {@link KeywordLookup}. */
-    public Optional<FlaggedEmails> withKeyword(Optional<MailboxId> mailbox, String keyword, MailboxIndexes indexes) {
-        return new KeywordLookup(reads, account, keyword, indexes).find(mailbox);
+    /** The messages of a mailbox, or of all, that have a keyword; empty when they must be looked for one by one. See {@link KeywordLookup#find}. */
+    public Optional<FlaggedEmails> withKeyword(
+            Optional<MailboxId> mailbox, String keyword, MailboxIndexes indexes, long mostRead) {
+        return new KeywordLookup(reads, account, keyword, indexes).find(mailbox, mostRead);
     }
 
     /** Visits messages. */

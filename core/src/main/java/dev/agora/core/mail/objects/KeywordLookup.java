@@ -28,8 +28,8 @@ record KeywordLookup(MailReads reads, StoredAccount account, String keyword, Mai
     /** Up to so many messages are read sooner than the account's log of changes. */
     private static final int FEW_MESSAGES = 200;
 
-    /** In one mailbox, or in all. Empty when too many may have it, or one is being deleted: its row names no further keywords. */
-    Optional<FlaggedEmails> find(Optional<MailboxId> among) {
+    /** In one mailbox, or in all. Empty when too many may have it, when first indexes would read more than {@code mostRead} messages, or when one is being deleted: its row names no further keywords. */
+    Optional<FlaggedEmails> find(Optional<MailboxId> among, long mostRead) {
         List<StoredMailbox> mailboxes = new ArrayList<>();
         reads.mailboxRows(account.id(), among, mailbox -> {
             Turns.next();
@@ -42,13 +42,24 @@ record KeywordLookup(MailReads reads, StoredAccount account, String keyword, Mai
             return Optional.empty();
         }
         long epoch = reads.epoch();
+        long unread = mailboxes.stream()
+                .filter(mailbox -> !indexes.hasKeyword(name(epoch, mailbox), keyword))
+                .mapToLong(mailbox -> mailbox.totals().messages())
+                .sum();
+        if (unread > mostRead) {
+            return Optional.empty();
+        }
         Map<MailboxId, UidSet> found = new HashMap<>();
         for (StoredMailbox mailbox : mailboxes) {
-            var name = new MailboxIndexes.Mailbox(
-                    epoch, account.id(), mailbox.id(), mailbox.uids().validity());
-            found.put(mailbox.id(), indexes.withKeyword(name, keyword, known -> update(known, mailbox)));
+            found.put(
+                    mailbox.id(), indexes.withKeyword(name(epoch, mailbox), keyword, known -> update(known, mailbox)));
         }
         return Optional.of(new FlaggedEmails(messages(), found));
+    }
+
+    private MailboxIndexes.Mailbox name(long epoch, StoredMailbox mailbox) {
+        return new MailboxIndexes.Mailbox(
+                epoch, account.id(), mailbox.id(), mailbox.uids().validity());
     }
 
     private KeywordIndex update(KeywordIndex known, StoredMailbox mailbox) {

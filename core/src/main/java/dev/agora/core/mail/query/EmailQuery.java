@@ -28,6 +28,9 @@ public final class EmailQuery {
     private static final List<EmailSort> LATEST_FIRST =
             List.of(new EmailSort(EmailSort.Property.RECEIVED_AT, "", false));
 
+    /** Each doubles the walks that a query may take. */
+    private static final int MOST_SPLITS = 2;
+
     private final MailObjects mail;
     private final WordSearch search;
     private final Duration searchWait;
@@ -66,23 +69,42 @@ public final class EmailQuery {
             return !isByArrival() && sort.stream().noneMatch(EmailSort::isMutable);
         }
 
-        /** For an order such as "flagged first, then by arrival": two questions by arrival whose results follow each other. Else empty. */
-        List<Question> halves() {
-            EmailSort first = sort.getFirst();
-            if (sort.size() != 2
-                    || !(FlaggedEmails.FLAGS.contains(first.flag()) || first.property() == EmailSort.Property.HAS_FLAG)
-                    || sort.getLast().property() != EmailSort.Property.RECEIVED_AT) {
-                return List.of();
+        /**
+         * Questions whose results follow each other. An order such as "pinned first, then unread, then by arrival" has four that are by arrival. Most orders have only
+         * this one.
+         */
+        List<Question> parts() {
+            int marks = (int) sort.stream().takeWhile(Question::splits).count();
+            List<EmailSort> rest = sort.subList(marks, sort.size());
+            if (marks > MOST_SPLITS || rest.isEmpty() || rest.stream().anyMatch(EmailSort::isMutable)) {
+                return List.of(this);
             }
-            EmailFilter has = first.looksAtThreads()
-                    ? new EmailFilter.ThreadHasFlag(
-                            first.flag(), first.property() == EmailSort.Property.ALL_IN_THREAD_HAVE_FLAG)
-                    : new EmailFilter.HasFlag(first.flag());
-            List<Question> halves = Stream.of(has, new EmailFilter.Not(List.of(has)))
-                    .map(half -> new Question(
-                            new EmailFilter.And(List.of(filter, half)), List.of(sort.getLast()), collapsesThreads))
+            // In another order than that of arrival, each message would cost a scan for its thread.
+            if (!new Question(filter, rest, false).isByArrival()
+                    && sort.stream().anyMatch(EmailSort::looksAtThreads)) {
+                return List.of(this);
+            }
+            List<EmailFilter> parts = List.of(filter);
+            for (EmailSort rule : sort.subList(0, marks)) {
+                parts = parts.stream().flatMap(whole -> halves(whole, rule)).toList();
+            }
+            return parts.stream()
+                    .map(part -> new Question(part, rest, collapsesThreads))
                     .toList();
-            return first.isAscending() ? halves.reversed() : halves;
+        }
+
+        private static boolean splits(EmailSort rule) {
+            return FlaggedEmails.FLAGS.contains(rule.flag()) || rule.property() == EmailSort.Property.HAS_FLAG;
+        }
+
+        private static Stream<EmailFilter> halves(EmailFilter whole, EmailSort rule) {
+            EmailFilter has = rule.looksAtThreads()
+                    ? new EmailFilter.ThreadHasFlag(
+                            rule.flag(), rule.property() == EmailSort.Property.ALL_IN_THREAD_HAVE_FLAG)
+                    : new EmailFilter.HasFlag(rule.flag());
+            EmailFilter lacks = new EmailFilter.Not(List.of(has));
+            return (rule.isAscending() ? Stream.of(lacks, has) : Stream.of(has, lacks))
+                    .map(half -> new EmailFilter.And(List.of(whole, half)));
         }
 
         /** Whether the keywords of other messages in its thread decide if a message fits, or where it stands. */

@@ -17,6 +17,7 @@ final class Gathering {
 
     private int more;
     private long total;
+    private long knownTotal = Long.MAX_VALUE;
     private boolean isCounting;
 
     Gathering(Extent extent, boolean collapsesThreads, Workspace workspace) {
@@ -31,6 +32,7 @@ final class Gathering {
     /** Takes the number of all from the store, which spares counting them. */
     void knowTotal(long count) {
         total = count;
+        knownTotal = count;
         isCounting = false;
     }
 
@@ -56,13 +58,19 @@ final class Gathering {
         return awaited > 0 || isCounting ? Integer.MAX_VALUE : more;
     }
 
+    /** The same at least, unless the result ends before. */
+    int surelyNeeded() {
+        return isCounting ? Integer.MAX_VALUE : more;
+    }
+
     /** Whether the end of the result may not be needed. */
     boolean mayStopEarly() {
         return !isCounting && more < Integer.MAX_VALUE;
     }
 
     boolean wantsMore() {
-        return needed() > 0;
+        // Behind the last message of a list lie the deleted rows of all that have left it.
+        return needed() > 0 && emails.size() < knownTotal;
     }
 
     Found found(Position state) {

@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * One query over one moment of an account. The latest or oldest of a mailbox are read as they are stored, and cost what is shown. Words, dates of arrival, flags and keywords
@@ -52,6 +53,9 @@ public final class QueryRun {
 
     /** The most messages that are read to learn whether a keyword is common. */
     private static final int MOST_PROBED = 1_000;
+
+    /** The most messages that are read to learn which ones a filter leaves out. */
+    private static final int MOST_AVOIDED = 50_000;
 
     private static final int CHANGES_AT_ONCE = 1_000;
     private static final long OCTETS_OF_AN_ID = 64;
@@ -134,12 +138,12 @@ public final class QueryRun {
             results.knowTotal(flagged().count());
         }
         long listed = counts.map(MailboxObject.Counts::emails).orElse(Long.MAX_VALUE);
-        // Two walks pay only if they can stop early.
-        List<Question> halves = results.mayStopEarly() && scope.isExact() ? question.halves() : List.of();
-        if (halves.isEmpty()) {
-            gather(results, listed);
+        // Several walks pay only if they can stop early.
+        for (Question part : results.mayStopEarly() && scope.isExact() ? question.parts() : List.of(question)) {
+            QueryRun run =
+                    part.equals(question) ? this : new QueryRun(mail, view, state, part, hits, indexes, workspace);
+            run.gather(results, listed, scope.isCounted());
         }
-        halves.forEach(half -> new QueryRun(mail, view, state, half, hits, indexes, workspace).gather(results, listed));
         return results.found(state);
     }
 
@@ -162,8 +166,12 @@ public final class QueryRun {
         return results.found(state).emails().view(Long::valueOf);
     }
 
-    /** Picks the way that reads the fewest of the {@code listed} messages. */
-    private void gather(Gathering results, long listed) {
+    /**
+     * Picks the way that reads the fewest of the {@code listed} messages.
+     *
+     * @param isCounted whether the store has counted the result of which this may be a part
+     */
+    private void gather(Gathering results, long listed, boolean isCounted) {
         if (!results.wantsMore()) {
             return;
         }
@@ -177,17 +185,31 @@ public final class QueryRun {
                     results,
                     visitor ->
                             visitFound(withWords.get(), Math.clamp(results.needed(), 1, EmailObject.PORTION), visitor));
-        } else if (scope.hasFlags() && isQuickerToSort(flagged(), results, listed)) {
-            sorted(results, visitor -> visitAll(flagged()::forEach, visitor));
-        } else if (question.isByArrival() && scope.isExact() && !scope.hasFlags()) {
-            stored(results);
-        } else if (isWorthAnIndex()) {
+        } else if (!sortsFew(results, listed)) {
+            gatherMany(results, listed, isCounted);
+        }
+    }
+
+    /** Sorts all messages that can fit, if the filter demands a mark that few have. Else it returns false. */
+    private boolean sortsFew(Gathering results, long listed) {
+        Optional<FlaggedEmails> marked = marked(results, listed).filter(some -> isQuickerToSort(some, results, listed));
+        if (marked.isPresent()) {
+            sorted(results, visitor -> visitAll(marked.get()::forEach, visitor));
+            return true;
+        }
+        Optional<Set<ThreadId>> ofThreads = flaggedThreads(results, listed);
+        ofThreads.ifPresent(some -> sorted(results, visitor -> visitAll(each -> view.threads(some, each), visitor)));
+        return ofThreads.isPresent();
+    }
+
+    private void gatherMany(Gathering results, long listed, boolean isCounted) {
+        Optional<Roaring64Bitmap> unfit = question.isByArrival() ? unfit(results, listed) : Optional.empty();
+        if (unfit.isPresent()) {
+            stored(results, unfit.get());
+        } else if (isCounted && isWorthAnIndex()) {
             indexed(results, scope.mailbox().orElseThrow(), listed);
         } else {
-            few(results, listed)
-                    .ifPresentOrElse(
-                            some -> sorted(results, visitor -> visitAll(some, visitor)),
-                            () -> ordered(results, this::visitListed));
+            ordered(results, this::visitListed);
         }
     }
 
@@ -201,7 +223,6 @@ public final class QueryRun {
 
     private boolean isWorthAnIndex() {
         return question.hasOwnFixedOrder()
-                && scope.isCounted()
                 && scope.mailbox().flatMap(view::mailbox).isPresent()
                 && flagged().count() >= MailboxIndexes.FEWEST_MESSAGES;
     }
@@ -213,15 +234,56 @@ public final class QueryRun {
         return flagged;
     }
 
-    /** Visits all messages that can fit, when the filter demands a keyword or a flag in the thread, and few have that. */
-    private Optional<Consumer<Consumer<EmailObject>>> few(Gathering results, long listed) {
+    /** The messages that have the flags which the filter demands, or those that have its keyword, whichever are fewer. */
+    private Optional<FlaggedEmails> marked(Gathering results, long listed) {
+        Optional<FlaggedEmails> byFlags = scope.hasFlags() ? Optional.of(flagged()) : Optional.empty();
+        // A first index of a keyword reads the whole mailbox.
+        long mostRead = byFlags.filter(some -> isQuickerToSort(some, results, listed))
+                .map(FlaggedEmails::count)
+                .orElse(Long.MAX_VALUE);
         return QueryScope.keyword(question.filter())
-                .filter(_ -> scope.received().equals(TimeRange.ALL)) // A first index reads the whole mailbox.
+                .filter(_ -> scope.received().equals(TimeRange.ALL) && hasMoreThan(byFlags, EmailObject.PORTION))
                 .filter(keyword -> !isCommon(keyword, results))
-                .flatMap(keyword -> view.withKeyword(scope.mailbox(), keyword, indexes))
-                .filter(some -> isQuickerToSort(some, results, listed))
-                .<Consumer<Consumer<EmailObject>>>map(some -> some::forEach)
-                .or(() -> flaggedThreads(results, listed).map(some -> each -> view.threads(some, each)));
+                .flatMap(keyword -> view.withKeyword(scope.mailbox(), keyword, indexes, mostRead))
+                .filter(some -> hasMoreThan(byFlags, some.count()))
+                .or(() -> byFlags);
+    }
+
+    /** Without a set, all messages are meant. */
+    private static boolean hasMoreThan(Optional<FlaggedEmails> some, long count) {
+        return some.map(known -> known.count() > count).orElse(true);
+    }
+
+    /**
+     * The messages of the stored list that do not fit, as those in the trash under "all mail". Empty when any message may be one of them, or when they may be more
+     * than a walk would read.
+     */
+    private Optional<Roaring64Bitmap> unfit(Gathering results, long listed) {
+        long walked = scope.received().equals(TimeRange.ALL) ? Math.min(results.surelyNeeded(), listed) : 0;
+        return QueryScope.avoided(question.filter())
+                .filter(avoided -> holdAtMost(avoided, Math.min(walked, MOST_AVOIDED)))
+                .map(avoided -> {
+                    Roaring64Bitmap unfit = new Roaring64Bitmap();
+                    for (MailboxId mailbox : avoided) {
+                        visitAll(view.flagged(Optional.of(mailbox), Set.of(), Set.of())::forEach, email -> {
+                            if (!fits(question.filter(), email)) {
+                                unfit.addLong(email.id().value());
+                            }
+                            return true;
+                        });
+                    }
+                    return unfit;
+                });
+    }
+
+    /** A mailbox that is being deleted is not found, and may hold any number. */
+    private boolean holdAtMost(List<MailboxId> mailboxes, long messages) {
+        List<MailboxObject> found = view.mailboxes(mailboxes);
+        return found.size() == mailboxes.size()
+                && found.stream()
+                                .mapToLong(mailbox -> mailbox.counts().emails())
+                                .sum()
+                        <= messages;
     }
 
     /** Whether the beginning of the list has as many messages with a keyword as are needed. */
@@ -255,10 +317,12 @@ public final class QueryRun {
         }
     }
 
-    private void stored(Gathering results) {
+    private void stored(Gathering results, Roaring64Bitmap unfit) {
         walk((email, thread) -> {
             Turns.next();
-            results.add(email.value(), thread.value());
+            if (!unfit.contains(email.value())) {
+                results.add(email.value(), thread.value());
+            }
             return results.wantsMore();
         });
     }
@@ -267,16 +331,16 @@ public final class QueryRun {
     private void indexed(Gathering results, MailboxId mailbox, long listed) {
         SortIndex order = indexes.of(() -> view.indexName(mailbox), listed, workspace)
                 .order(question.sort(), flagged().in(mailbox), uids -> sort(mailbox, uids));
-        Portions<Long> portions = new Portions<>(Math.clamp(results.needed(), 1, EmailObject.PORTION), uids -> {
-            Turns.next();
+        int size = scope.isExact() ? Math.clamp(results.needed(), 1, EmailObject.PORTION) : EmailObject.PORTION;
+        Portions<Long> portions = new Portions<>(size, uids -> {
             Map<Long, EmailObject> read = new HashMap<>();
             UidSet some = UidSet.of(uids.stream().mapToLong(Long::longValue).toArray());
             view.emails(mailbox, some, (uid, email) -> read.put(uid.value(), email));
-            uids.stream()
-                    .flatMap(uid -> Stream.ofNullable(read.get(uid)))
-                    .forEach(email ->
-                            results.add(email.id().value(), email.thread().value()));
-            return results.wantsMore();
+            return visit(
+                    uids.stream()
+                            .flatMap(uid -> Stream.ofNullable(read.get(uid)))
+                            .toList(),
+                    adding(results));
         });
         var _ = order.uids().allMatch(portions::add);
         portions.flush();
@@ -304,16 +368,20 @@ public final class QueryRun {
 
     /** Takes candidates that come in the order of {@link #walk}. */
     private void ordered(Gathering results, Consumer<Visitor> candidates) {
-        if (!question.isByArrival()) {
+        if (question.isByArrival()) {
+            candidates.accept(adding(results));
+        } else {
             sorted(results, candidates);
-            return;
         }
-        candidates.accept(email -> {
+    }
+
+    private Visitor adding(Gathering results) {
+        return email -> {
             if (fits(question.filter(), email)) {
                 results.add(email.id().value(), email.thread().value());
             }
             return results.wantsMore();
-        });
+        };
     }
 
     private void sorted(Gathering results, Consumer<Visitor> candidates) {

@@ -4,6 +4,7 @@ import dev.agora.core.mail.objects.FlaggedEmails;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.TimeRange;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
  */
 record QueryScope(
         Optional<MailboxId> mailbox, TimeRange received, Set<String> with, Set<String> without, boolean isExact) {
+    /** Each costs a front end some calls. */
+    private static final int MOST_AVOIDED = 10;
+
     static QueryScope of(EmailFilter filter) {
         Optional<MailboxId> mailbox = Optional.empty();
         TimeRange received = TimeRange.ALL;
@@ -62,6 +66,22 @@ record QueryScope(
                         condition instanceof EmailFilter.HasFlag(String flag) ? Stream.of(flag) : Stream.empty())
                 .filter(flag -> !flag.startsWith("\\"))
                 .findFirst();
+    }
+
+    /**
+     * The few mailboxes that {@code inMailboxOtherThan} names, perhaps none, if the filter asks for nothing else than that, a mailbox and dates. Each message of the
+     * stored list fits then, unless it is in one of them.
+     */
+    static Optional<List<MailboxId>> avoided(EmailFilter filter) {
+        QueryScope rest = of(new EmailFilter.And(conditions(filter)
+                .filter(condition -> !(condition instanceof EmailFilter.InOther))
+                .toList()));
+        List<MailboxId> named = conditions(filter)
+                .flatMap(condition ->
+                        condition instanceof EmailFilter.InOther(var some) ? some.stream() : Stream.empty())
+                .distinct()
+                .toList();
+        return rest.isExact && !rest.hasFlags() && named.size() <= MOST_AVOIDED ? Optional.of(named) : Optional.empty();
     }
 
     /** Returns whether the condition asks for a system flag. */

@@ -22,6 +22,7 @@ import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.Flags;
+import dev.agora.core.store.row.Table;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +45,9 @@ final class NarrowedQueryTest {
     private static final AccountId ANNA = new AccountId(1);
     private static final EmailFilter FLAGGED = new HasFlag(Flags.FLAGGED);
     private static final EmailFilter UNSEEN = new Not(List.of(new HasFlag(Flags.SEEN)));
+
+    private static final EmailSort BY_SUBJECT = new EmailSort(EmailSort.Property.SUBJECT, "", true);
+    private static final EmailSort PINNED_FIRST = new EmailSort(EmailSort.Property.HAS_FLAG, "$pinned", false);
 
     private final Random random = new Random(1);
     private SingleNodeMail node;
@@ -159,8 +163,13 @@ final class NarrowedQueryTest {
             flag(inbox, UidSet.of(random.nextLong(1, 300)), round % 2 == 0 ? Flags.DELETED : Flags.SEEN);
             EmailSort.Property key = round % 4 == 0 ? EmailSort.Property.SENT_AT : EmailSort.Property.SUBJECT;
             EmailFilter filter = new And(List.of(new InMailbox(inbox), round % 3 == 0 ? UNSEEN : new And(List.of())));
-            EmailQuery.Question question =
-                    new EmailQuery.Question(filter, List.of(new EmailSort(key, "", false)), round % 5 == 0);
+            flag(inbox, UidSet.of(random.nextLong(1, 300)), "$pinned");
+            List<EmailSort> sort = Stream.concat(
+                            Stream.generate(() -> random.nextBoolean() ? PINNED_FIRST : mark())
+                                    .limit(random.nextInt(3)),
+                            Stream.of(new EmailSort(key, "", false)))
+                    .toList();
+            EmailQuery.Question question = new EmailQuery.Question(filter, sort, round % 5 == 0);
 
             assertThat(firstOf(question, 400)).isEqualTo(sorted(question, 400).toList());
         }
@@ -235,6 +244,75 @@ final class NarrowedQueryTest {
         assertThat(node.counted.takeRows()).isLessThan(1000);
     }
 
+    @Test
+    void readsLittleToPutPinnedMailBeforeAnyOrder() {
+        node.fill(ANNA, 4000, number -> "Subject: n" + number + "\r\n\r\n");
+        flag(inbox, UidSet.range(1, 3990), Flags.SEEN);
+        flag(inbox, UidSet.of(77), "$pinned");
+        EmailSort unreadFirst = new EmailSort(EmailSort.Property.HAS_FLAG, Flags.SEEN, true);
+        EmailSort latestFirst = new EmailSort(EmailSort.Property.RECEIVED_AT, "", false);
+
+        for (EmailSort second : List.of(unreadFirst, BY_SUBJECT)) {
+            EmailQuery.Question question =
+                    new EmailQuery.Question(new InMailbox(inbox), List.of(PINNED_FIRST, second, latestFirst), false);
+            List<Long> page = sorted(question, 4000).limit(30).toList();
+            assertThat(firstOf(question, 30)).startsWith(77L).isEqualTo(page);
+
+            node.counted.takeRows();
+            assertThat(firstOf(question, 30)).isEqualTo(page);
+            assertThat(node.counted.takeRows()).isLessThan(2000);
+        }
+    }
+
+    @Test
+    void readsLittleToCountUnreadMailWithARareKeyword() {
+        node.fill(ANNA, 4000, number -> "Subject: n" + number + "\r\n\r\n");
+
+        assertThat(rowsToFind(0, UNSEEN, new HasFlag("$label:red"))).isLessThan(100);
+
+        flag(inbox, UidSet.of(7), "$label:red");
+        flag(inbox, UidSet.range(1, 150), Flags.FLAGGED);
+        assertThat(rowsToFind(1, FLAGGED, new HasFlag("$label:red")))
+                .as("no index is made for so few")
+                .isLessThan(1000);
+        var _ = rowsToFind(1, new HasFlag("$label:red"));
+        assertThat(rowsToFind(1, UNSEEN, new HasFlag("$label:red"))).isLessThan(100);
+    }
+
+    @Test
+    void readsOnlyTheTrashToCountAllOtherMail() {
+        node.fill(ANNA, 4000, number -> "Subject: n" + number + "\r\n\r\n");
+        MailboxId trash = node.mail.mailbox(ANNA, "Trash").orElseThrow().id();
+        assertThat(node.mail.move(ANNA, inbox, UidSet.range(1, 10), trash)).isInstanceOf(WriteResult.Done.class);
+
+        assertThat(rowsToFind(3990, new EmailFilter.InOther(Set.of(trash)))).isLessThan(4100); // The list has 4,000.
+    }
+
+    @Test
+    void scansNoListOfAnEmptyMailbox() {
+        node.counted.beforeScan = table -> assertThat(table).isNotEqualTo(Table.LISTS);
+
+        assertThat(rowsToFind(0, new InMailbox(inbox))).isLessThan(10);
+    }
+
+    @Test
+    void readsNoTrashToFindANewMessageAmongAllOtherMail() {
+        node.fill(ANNA, 3000, number -> "Subject: n" + number + "\r\n\r\n");
+        var latest =
+                new MailService.NewMail(node.spool(new byte[] {'x'}), Set.of(), Instant.parse("2999-01-01T00:00:00Z"));
+        assertThat(node.mail.append(ANNA, inbox, List.of(latest))).isInstanceOf(WriteResult.Done.class);
+        MailboxId trash = node.mail.mailbox(ANNA, "Trash").orElseThrow().id();
+        assertThat(node.mail.move(ANNA, inbox, UidSet.range(1, 3000), trash)).isInstanceOf(WriteResult.Done.class);
+        var all = new EmailQuery.Question(new EmailFilter.InOther(Set.of(trash)), List.of(), false);
+        long first = firstOf(all, 1).getFirst();
+        node.counted.takeRows();
+
+        assertThat(read(all, run -> run.find(new Extent(Set.of(first), 0, false)))
+                        .ids())
+                .hasSize(1);
+        assertThat(node.counted.takeRows()).isLessThan(500);
+    }
+
     private long rowsToFind(int total, EmailFilter... conditions) {
         node.counted.takeRows();
         assertThat(run(new EmailQuery.Question(new And(List.of(conditions)), List.of(), false), 30)
@@ -249,6 +327,8 @@ final class NarrowedQueryTest {
         List<EmailFilter> all = List.of(
                 new InMailbox(inbox),
                 new InMailbox(copies),
+                new EmailFilter.InOther(Set.of(inbox)),
+                new EmailFilter.InOther(Set.of(copies)),
                 FLAGGED,
                 UNSEEN,
                 new HasFlag("$forwarded"),
@@ -261,16 +341,19 @@ final class NarrowedQueryTest {
     }
 
     private List<EmailSort> order() {
-        EmailSort.Property first = EmailSort.Property.values()[random.nextInt(EmailSort.Property.values().length)];
         EmailSort arrival = new EmailSort(EmailSort.Property.RECEIVED_AT, "", random.nextBoolean());
-        return switch (first) {
-            case HAS_FLAG, SOME_IN_THREAD_HAVE_FLAG, ALL_IN_THREAD_HAVE_FLAG ->
-                List.of(
-                        new EmailSort(first, random.nextBoolean() ? Flags.FLAGGED : "$forwarded", random.nextBoolean()),
-                        arrival);
-            case SUBJECT -> List.of(new EmailSort(first, "", true));
-            case RECEIVED_AT, SENT_AT, SIZE, FROM, TO -> List.of(arrival);
-        };
+        List<EmailSort> rest = random.nextInt(4) == 0 ? List.of(BY_SUBJECT, arrival) : List.of(arrival);
+        return Stream.concat(Stream.generate(this::mark).limit(random.nextInt(4)), rest.stream())
+                .toList();
+    }
+
+    private EmailSort mark() {
+        List<EmailSort.Property> kinds = List.of(
+                EmailSort.Property.HAS_FLAG,
+                EmailSort.Property.SOME_IN_THREAD_HAVE_FLAG,
+                EmailSort.Property.ALL_IN_THREAD_HAVE_FLAG);
+        String flag = List.of(Flags.FLAGGED, Flags.SEEN, "$forwarded").get(random.nextInt(3));
+        return new EmailSort(kinds.get(random.nextInt(kinds.size())), flag, random.nextBoolean());
     }
 
     /** The beginning of a result whose total nobody wants. */
