@@ -3,6 +3,7 @@ package dev.agora.core.model;
 import java.util.List;
 import java.util.PrimitiveIterator;
 import java.util.stream.LongStream;
+import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 import org.roaringbitmap.RoaringBitmapWriter;
 
@@ -121,7 +122,15 @@ public final class UidSet {
 
     /** The UIDs, ascending. */
     public PrimitiveIterator.OfLong iterator() {
-        var raw = uids.getIntIterator();
+        return unsigned(uids.getIntIterator());
+    }
+
+    /** The UIDs, descending. */
+    public PrimitiveIterator.OfLong descending() {
+        return unsigned(uids.getReverseIntIterator());
+    }
+
+    private static PrimitiveIterator.OfLong unsigned(IntIterator raw) {
         return new PrimitiveIterator.OfLong() {
             @Override
             public boolean hasNext() {

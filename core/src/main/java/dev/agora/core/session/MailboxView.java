@@ -20,6 +20,8 @@ public final class MailboxView {
     /** Bounds {@link #own}, which nothing empties after NOTIFY NONE. The client is told of further changes although it made them. */
     private static final int MOST_OWN = 1000;
 
+    private static final int MOST_STEPS = 8;
+
     private final boolean isReadOnly;
     private final List<PositionRange> own = new ArrayList<>();
     private MailboxInfo info;
@@ -27,6 +29,11 @@ public final class MailboxView {
     private UidSet gone = UidSet.EMPTY;
     private Position upTo;
     private Position toldModSeq;
+
+    /** The UID whose number was asked for last, unsigned, and that number; both 0 when the numbers have changed since. */
+    private int lastAsked;
+
+    private int lastNumber;
 
     /** The view of a client that has just selected {@code content}. */
     public MailboxView(MailboxContent content, boolean isReadOnly) {
@@ -57,9 +64,19 @@ public final class MailboxView {
         return uids.without(gone);
     }
 
-    /** Message number of a UID; 0 when the client does not know it. */
+    /** Message number of a UID; 0 when the client does not know it. Quickest for UIDs in ascending order: others cost the gaps before them. */
     public int numberOf(Uid uid) {
-        return uids.numberOf(uid);
+        if (!uids.contains(uid)) {
+            return 0;
+        }
+        long reached = lastAsked & Uid.MAX;
+        int steps = 0;
+        for (; steps < MOST_STEPS && reached < uid.value(); steps++) {
+            reached = uids.next(reached + 1);
+        }
+        lastNumber = reached == uid.value() ? lastNumber + steps : uids.numberOf(uid);
+        lastAsked = (int) uid.value();
+        return lastNumber;
     }
 
     /** Position up to which changes were taken; the client was told of all, except expunges that are owed. */
@@ -109,6 +126,8 @@ public final class MailboxView {
                         && own.stream().noneMatch(range -> range.contains(row.modSeq())))
                 .toList();
         uids = before.without(expunged).or(changes.arrived());
+        lastAsked = 0;
+        lastNumber = 0;
         gone = gone.without(expunged);
         info = changes.info();
         upTo = changes.upTo();

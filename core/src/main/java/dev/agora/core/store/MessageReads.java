@@ -53,6 +53,9 @@ public final class MessageReads {
 
     private static final int WAITING_ROWS = 64;
 
+    /** An old inbox has few messages in a wide range of UIDs, and a scan steps over each deleted row until a compaction drops it. */
+    private static final long SPARSE = 16;
+
     private final StateReader state;
     private final AccountId account;
 
@@ -141,6 +144,19 @@ public final class MessageReads {
             return uids;
         }
         UidSet.Builder passed = new UidSet.Builder();
+        if (uids.size() <= MOST_LOOKED_UP && uids.last() - uids.first() > SPARSE * uids.size()) {
+            List<byte[]> keys = uids.toList().stream()
+                    .map(uid -> Keys.uid(account, mailbox, uid.value()))
+                    .toList();
+            List<byte @Nullable []> rows = state.getAll(Table.UIDS, keys);
+            for (int index = 0; index < keys.size(); index++) {
+                byte[] email = rows.get(index);
+                if (email != null && emails.test(Keys.number(email))) {
+                    passed.add(Keys.uidOf(keys.get(index)));
+                }
+            }
+            return passed.build();
+        }
         byte[] from = Keys.uid(account, mailbox, uids.first());
         state.scan(Table.UIDS, from, Keys.after(Keys.uid(account, mailbox, uids.last())), (key, email) -> {
             Turns.next();
@@ -335,11 +351,11 @@ public final class MessageReads {
         Position since = position;
         boolean goesOn = true;
         for (PositionRange range : known) {
-            goesOn = goesOn && changedBetween(since, range.first(), visitor);
+            goesOn = goesOn && changedBetween(since, range.first(), Long.MAX_VALUE, visitor);
             since = range.last().isAfter(since) ? range.last() : since;
         }
         if (goesOn) {
-            changedBetween(since, new Position(Long.MAX_VALUE), visitor);
+            changedBetween(since, new Position(Long.MAX_VALUE), Long.MAX_VALUE, visitor);
         }
     }
 
@@ -353,12 +369,11 @@ public final class MessageReads {
             return gone;
         }
         UidSet.Builder changed = new UidSet.Builder();
-        int[] left = {uids.size() / 2};
         Position end = new Position(Long.MAX_VALUE);
-        boolean isAll = changedBetween(since, end, email -> {
+        boolean isAll = changedBetween(since, end, uids.size() / 2, email -> {
             Turns.next();
             email.in(mailbox).ifPresent(place -> changed.add(place.uid().value()));
-            return left[0]-- > 0;
+            return true;
         });
         // The log of changes forgets messages with \Deleted, and names no UID of those that left.
         return isAll
@@ -394,18 +409,25 @@ public final class MessageReads {
         return Optional.of(found.or(deleted.build()));
     }
 
-    private boolean changedBetween(Position since, Position end, Predicate<StoredEmail> visitor) {
+    /** False when the visitor has ended it, or the log has more than {@code mostRows}. It names purged messages too, for a month. */
+    private boolean changedBetween(Position since, Position end, long mostRows, Predicate<StoredEmail> visitor) {
         if (!end.isAfter(next(since))) {
             return true;
         }
         Portions<EmailId> changed =
                 new Portions<>(WHOLE_ROWS, ids -> emails(ids).stream().allMatch(visitor));
+        long[] rows = {0};
         state.scan(
                 Table.CHANGES,
                 Keys.change(account, ChangeType.EMAIL, next(since), 0),
                 Keys.change(account, ChangeType.EMAIL, end, 0),
-                (key, _) -> changed.add(new EmailId(Keys.changedObject(key))));
-        return changed.flush();
+                (key, _) -> {
+                    if (++rows[0] % WHOLE_ROWS == 0) {
+                        Turns.next();
+                    }
+                    return rows[0] <= mostRows && changed.add(new EmailId(Keys.changedObject(key)));
+                });
+        return rows[0] <= mostRows && changed.flush();
     }
 
     private static Position next(Position position) {

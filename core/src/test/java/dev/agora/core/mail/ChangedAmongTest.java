@@ -1,8 +1,10 @@
 package dev.agora.core.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.EmailId;
 import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
@@ -63,6 +65,34 @@ class ChangedAmongTest {
             assertThat(node.mail.receivedAmong(account, inbox, UidSet.range(9, 12_000), TimeRange.ALL))
                     .as("many UIDs are found by a scan")
                     .contains(UidSet.range(9, 12_000));
+        }
+    }
+
+    @Test
+    void givesUpSoonThoughTheLogNamesOnlyPurgedMessages(@TempDir Path folder) {
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            AccountId account =
+                    ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
+            MailboxId inbox = node.inbox(account).id();
+            node.fill(account, 20, _ -> "a");
+            Position since = node.inbox(account).highestModSeq();
+            node.fill(account, 2000, _ -> "a");
+            UidSet later = UidSet.range(21, 2020);
+            node.mail.store(account, inbox, later, new FlagChange(FlagMode.ADD, Set.of("\\Deleted")), Optional.empty());
+            node.mail.expunge(account, inbox, later);
+            await().until(() -> {
+                node.write(new Command.Purge(0));
+                return node.store
+                        .read(reads -> reads.messages(account).from(new EmailId(21), 1))
+                        .isEmpty();
+            });
+            var _ = node.counted.takeRows();
+
+            assertThat(node.mail
+                            .changedAmong(account, inbox, UidSet.range(1, 20), since)
+                            .size())
+                    .isEqualTo(20);
+            assertThat(node.counted.takeRows()).isLessThan(100);
         }
     }
 }

@@ -54,6 +54,12 @@ final class MailboxViewPropertyTest {
                 assertThat(client)
                         .as("seed %d step %d", seed, step)
                         .hasSize(view.uids().size());
+                for (long uid = 1L + random.below(20);
+                        uid <= nextUid;
+                        uid += 1 + (long) random.below(3) * random.below(9)) {
+                    assertThat(view.numberOf(new Uid(uid)))
+                            .isEqualTo(view.uids().numberOf(new Uid(uid)));
+                }
             }
             assertThat(client)
                     .as("seed %d", seed)

@@ -1,18 +1,19 @@
 package dev.agora.core.mail.index;
 
 import dev.agora.core.model.Position;
-import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Workspace;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The indexes of one mailbox. Each use brings an index up to date, and keeps it when it covers most of the mailbox. Confined to one command. */
 public final class IndexedMailbox {
+    /** With them an index of flags is five times as large. */
+    private static final int MOST_MOD_SEQS = 250_000;
+
     private final MailboxIndexes kept;
     private final Supplier<MailboxIndexes.Mailbox> name;
     private final long messages;
@@ -59,19 +60,21 @@ public final class IndexedMailbox {
     }
 
     /**
-     * Visits the flags of the wanted messages, parted by blanks, in ascending order of UID.
+     * Visits the flags of the wanted messages in ascending order of UID.
      *
      * @param now a position of the account that the reader has reached
-     * @return false, without a visit, when the workspace has no room
+     * @return false, without a visit, when the workspace has no room, or MODSEQs are needed and the index would be too large with them
      */
-    public boolean flags(UidSet wanted, Position now, FlagIndex.Reader reader, BiConsumer<Uid, String> visitor) {
+    public boolean flags(
+            UidSet wanted, Position now, boolean needsModSeqs, FlagIndex.Reader reader, FlagIndex.Visitor visitor) {
         MailboxIndexes.Mailbox mailbox = name.get();
         FlagIndex known = Objects.requireNonNullElse(kept.flags.getIfPresent(mailbox), FlagIndex.EMPTY);
-        long octets = known.octets() + (long) Character.BYTES * wanted.size();
-        if (!workspace.tryTake(octets)) {
+        boolean withModSeqs = (needsModSeqs || known.hasModSeqs()) && wanted.size() <= MOST_MOD_SEQS;
+        long octets = known.octets() + (long) (Character.BYTES + (withModSeqs ? Long.BYTES : 0)) * wanted.size();
+        if ((needsModSeqs && !withModSeqs) || !workspace.tryTake(octets)) {
             return false;
         }
-        FlagIndex next = known.visit(wanted, now, reader, visitor);
+        FlagIndex next = known.visit(wanted, now, withModSeqs, reader, visitor);
         if (isWorthAnIndex(next.messages())) {
             kept.flags.put(mailbox, next);
         }

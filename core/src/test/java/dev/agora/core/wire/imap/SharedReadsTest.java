@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.runtime.DurableFiles;
@@ -198,6 +199,76 @@ class SharedReadsTest extends OneImapNode {
 
             assertThat(answer).contains("* 2 FETCH").doesNotContain("* 1 FETCH");
             assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 2);
+        }
+    }
+
+    @Test
+    void readsOnlyWhatChangedToTellAllFlagsWithTheirModSeqs() throws IOException {
+        try (Socket reader = select();
+                Socket writer = select()) {
+            ask(reader, "c FETCH 1:* FLAGS\r\nd ENABLE CONDSTORE\r\ne FETCH 1:* FLAGS", "e OK");
+            ask(writer, "c STORE 5,700 +FLAGS.SILENT Late\r\nd FETCH 1:* FLAGS", "d OK");
+            ask(reader, "f NOOP", "f OK");
+            String byRows = ask(reader, "g UID FETCH 1:* (FLAGS MODSEQ RFC822.SIZE)", "g OK");
+            var _ = node.counted.takeRows();
+
+            String byIndex = ask(reader, "g UID FETCH 1:* FLAGS", "g OK");
+
+            assertThat(byIndex.lines().filter(line -> line.contains("MODSEQ")))
+                    .hasSize(MESSAGES)
+                    .isEqualTo(byRows.replaceAll(" RFC822.SIZE \\d+", "")
+                            .lines()
+                            .filter(line -> line.contains("MODSEQ"))
+                            .toList());
+            assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
+        }
+    }
+
+    @Test
+    void readsNoOtherMailboxToListOne() throws IOException {
+        try (Socket socket = select()) {
+            for (int number = 0; number < 50; number++) {
+                ask(socket, "c CREATE inbox/" + number, "c OK");
+            }
+            var _ = node.counted.takeRows();
+
+            assertThat(ask(socket, "d LIST \"\" inbox", "d OK"))
+                    .containsPattern("HasChildren\\) \"/\" \"?INBOX\"?\r\nd OK");
+            assertThat(ask(socket, "e LIST inbox/ 7", "e OK")).containsPattern("HasNoChildren.*INBOX/7\"?\r\ne OK");
+            assertThat(node.counted.takeRows()).isLessThan(20);
+        }
+    }
+
+    @Test
+    void asksLittleToResynchroniseAnUnchangedMailbox() throws IOException {
+        try (Socket socket = connect()) {
+            ask(socket, "a LOGIN anna secret\r\nb ENABLE QRESYNC", "b OK");
+            MailboxInfo inbox = node.inbox(account);
+            String resync = "c SELECT INBOX (QRESYNC (" + inbox.uidValidity() + " " + inbox.highestModSeq() + "))";
+            ask(socket, resync + "\r\nd UNSELECT", "d OK");
+            await().until(() -> node.store
+                            .read(reads -> reads.mailbox(account, inbox.id()))
+                            .orElseThrow()
+                            .uids()
+                            .firstRecent()
+                    > MESSAGES);
+            var _ = node.counted.takeCalls();
+
+            assertThat(ask(socket, resync, "c OK")).doesNotContain("FETCH");
+            assertThat(node.counted.takeCalls()).isLessThan(10);
+        }
+    }
+
+    @Test
+    void searchesAnOldInboxWithoutTheRowsOfAllThatLeftIt() throws IOException {
+        try (Socket socket = select()) {
+            ask(socket, "c CREATE Archive\r\nd MOVE 2:999 Archive", "d OK");
+            assertThat(node.search.find(account, new Words(Words.Field.TEXT, "indexed"), Duration.ofMinutes(1)))
+                    .isPresent();
+            var _ = node.counted.takeRows();
+
+            assertThat(ask(socket, "e UID SEARCH SUBJECT n1000", "e OK")).contains("* SEARCH 1000\r\n");
+            assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
         }
     }
 

@@ -138,14 +138,16 @@ public final class FetchWriter {
         return isComplete;
     }
 
-    /** Writes a response whose items are only UID and FLAGS; the flags are parted by blanks. */
-    public void uidAndFlags(long sequence, Uid uid, String flags, boolean isRecent, List<FetchItem> items) {
+    /** Writes a response whose items are only UID, FLAGS and MODSEQ; the flags are parted by blanks. */
+    public void indexed(long sequence, Uid uid, String flags, long modSeq, boolean isRecent, List<FetchItem> items) {
         out.raw("* ").number(sequence);
         String before = " FETCH (";
         for (FetchItem item : items) {
             out.raw(before);
             if (item == Simple.UID) {
                 out.raw("UID ").number(uid.value());
+            } else if (item == Simple.MODSEQ) {
+                out.raw("MODSEQ (").number(modSeq).raw(")");
             } else {
                 out.raw("FLAGS ");
                 flags(flags, isRecent);

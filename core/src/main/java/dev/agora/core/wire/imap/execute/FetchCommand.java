@@ -65,7 +65,8 @@ final class FetchCommand {
                     .vanishedSince(uids, new Position(fetch.changedSince().orElseThrow()));
         }
         UidSet wanted = fetch.page().map(page -> page.of(named.get())).orElse(named.get());
-        if (fetch.changedSince().isPresent() || !new FlagFetch(client, fetch.items()).tell(wanted)) {
+        if (fetch.changedSince().isPresent()
+                || !new FlagFetch(client, telling.plan(fetch.items()).items()).tell(wanted)) {
             readAndTell(wanted);
         }
         client.news.tellAfter(fetch);

@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Answers a FETCH of UIDs and flags for most of a mailbox from its {@link FlagIndex}. A client without CONDSTORE sends that each time it synchronises. Confined to
+ * Answers a FETCH of UIDs, flags and MODSEQs for most of a mailbox from its {@link FlagIndex}. Many clients send that each time they synchronise. Confined to
  * one command.
  */
 final class FlagFetch {
-    private static final Set<FetchItem> ITEMS = Set.of(FetchItem.Simple.UID, FetchItem.Simple.FLAGS);
+    private static final Set<FetchItem> ITEMS =
+            Set.of(FetchItem.Simple.UID, FetchItem.Simple.FLAGS, FetchItem.Simple.MODSEQ);
 
     private final Client client;
     private final SelectedMailbox mailbox;
@@ -31,16 +32,16 @@ final class FlagFetch {
 
     /** Tells the items of the wanted messages. Returns false, and tells nothing, when an index does not help or finds no room. */
     boolean tell(UidSet wanted) {
-        boolean needsModSeq = client.enabled.isCondstore && items.contains(FetchItem.Simple.FLAGS);
-        if (needsModSeq || !ITEMS.containsAll(items)) {
+        if (!ITEMS.containsAll(items)) {
             return false;
         }
         IndexedMailbox indexes = mailbox.indexes();
         return indexes.isWorthAnIndex(wanted)
-                && indexes.flags(wanted, mailbox.view().upTo(), mailbox, this::tellOne);
+                && indexes.flags(
+                        wanted, mailbox.view().upTo(), items.contains(FetchItem.Simple.MODSEQ), mailbox, this::tellOne);
     }
 
-    private void tellOne(Uid uid, String flags) {
+    private void tellOne(Uid uid, String flags, long modSeq) {
         if (client.connection.isClosing()) {
             return;
         }
@@ -48,7 +49,10 @@ final class FlagFetch {
             mailbox.updates().learn(List.of(flags.split(" ")));
             lastFlags = flags;
         }
-        writer.uidAndFlags(mailbox.view().numberOf(uid), uid, flags, mailbox.isRecent(uid), items);
+        if (items.contains(FetchItem.Simple.MODSEQ)) {
+            mailbox.updates().shown(modSeq);
+        }
+        writer.indexed(mailbox.view().numberOf(uid), uid, flags, modSeq, mailbox.isRecent(uid), items);
         client.drainWhenLarge();
     }
 }

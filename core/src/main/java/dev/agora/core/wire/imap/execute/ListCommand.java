@@ -47,7 +47,8 @@ final class ListCommand {
         if (list.returns().status().contains(StatusItem.HIGHESTMODSEQ)) {
             client.useCondstore(); // As STATUS does (RFC 7162 §3.1).
         }
-        List<MailboxInfo> all = client.mail.mailboxes(client.account());
+        Optional<MailboxInfo> only = onlyMailbox(list);
+        List<MailboxInfo> all = only.map(List::of).orElseGet(() -> client.mail.mailboxes(client.account()));
         client.workspace().take(MailboxInfo.heapOctets(all));
         names = all.stream().map(MailboxInfo::name).collect(Collectors.toCollection(TreeSet::new));
         if (!list.returns().metadata().isEmpty()) {
@@ -63,7 +64,10 @@ final class ListCommand {
         Set<String> parents = list.selection().recursiveMatch() ? aboveUnnamed(subscribed, patterns) : Set.of();
         for (MailboxInfo info : all) {
             if (isNamed(patterns, info.name())) {
-                list(list, info, parents.contains(info.name()));
+                boolean hasChildren = only.isPresent()
+                        ? client.mail.hasChildren(client.account(), info.id())
+                        : hasBelow(names, info.name());
+                list(list, info, hasChildren, parents.contains(info.name()));
                 client.drainWhenLarge();
             }
         }
@@ -71,6 +75,15 @@ final class ListCommand {
             listMissing(subscribed, parents, patterns);
         }
         client.ok(list.tag(), "LIST");
+    }
+
+    /** The mailbox that a LIST without wildcards names. Programs ask so for each of their folders, and reading all for each would cost their square. */
+    private Optional<MailboxInfo> onlyMailbox(ImapCommand.ListMailboxes list) {
+        return Optional.of(list.patterns())
+                .filter(patterns -> patterns.size() == 1 && !list.selection().subscribed())
+                .map(patterns -> list.reference() + patterns.getFirst())
+                .filter(name -> !name.contains("*") && !name.contains("%"))
+                .flatMap(name -> client.mail.mailbox(client.account(), name));
     }
 
     private List<String> subscriptions() {
@@ -114,12 +127,12 @@ final class ListCommand {
         return above;
     }
 
-    private void list(ImapCommand.ListMailboxes list, MailboxInfo info, boolean childSubscribed) {
+    private void list(ImapCommand.ListMailboxes list, MailboxInfo info, boolean hasChildren, boolean childSubscribed) {
         if ((list.selection().subscribed() && !info.isSubscribed() && !childSubscribed)
                 || (list.selection().specialUse() && info.role().isEmpty())) {
             return;
         }
-        List<String> attributes = attributes(info, hasBelow(names, info.name()));
+        List<String> attributes = attributes(info, hasChildren);
         if (info.isSubscribed()
                 && (list.returns().subscribed() || list.selection().subscribed())) {
             attributes.add("\\Subscribed");

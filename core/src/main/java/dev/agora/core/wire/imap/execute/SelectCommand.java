@@ -89,6 +89,9 @@ final class SelectCommand {
     private void tellSince(SelectedMailbox mailbox, QuickResync resync) {
         Position named = new Position(resync.modSeq());
         Position since = client.mail.resumeFrom(named);
+        if (since.isAfter(Position.NONE) && !mailbox.info().highestModSeq().isAfter(since)) {
+            return; // Programs ask so for each of their folders.
+        }
         SequenceSet known = resync.known().orElseGet(SequenceSet::all);
         mailbox.updates().vanishedSince(known, named);
         List<FetchItem> items = mailbox.updates().flagItems(true, false);

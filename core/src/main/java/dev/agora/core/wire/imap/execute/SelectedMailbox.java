@@ -22,7 +22,6 @@ import dev.agora.core.wire.imap.content.MessageContent;
 import java.lang.ref.SoftReference;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -42,6 +41,9 @@ final class SelectedMailbox implements FlagIndex.Reader {
 
     /** Those of the numbered messages that are {@code \Recent} to this session (RFC 3501 §2.3.2). */
     private UidSet recent = UidSet.EMPTY;
+
+    /** Whether this session may have been the first to be told of some messages. */
+    private boolean hasClaimed;
 
     private UidSet saved = UidSet.EMPTY;
 
@@ -100,7 +102,7 @@ final class SelectedMailbox implements FlagIndex.Reader {
             return UidSet.range(1, all.size());
         }
         UidSet.Builder numbers = new UidSet.Builder();
-        uids.iterator().forEachRemaining((long uid) -> numbers.add(all.numberOf(new Uid(uid))));
+        uids.iterator().forEachRemaining((long uid) -> numbers.add(view.numberOf(new Uid(uid))));
         return numbers.build();
     }
 
@@ -128,7 +130,7 @@ final class SelectedMailbox implements FlagIndex.Reader {
             return Optional.empty();
         }
         UidSet.Builder found = new UidSet.Builder();
-        boolean hadRoom = indexes.flags(uids(), view.upTo(), this, (uid, flags) -> {
+        boolean hadRoom = indexes.flags(uids(), view.upTo(), false, this, (uid, flags, _) -> {
             if (FlagIndex.has(flags, keyword)) {
                 found.add(uid.value());
             }
@@ -142,8 +144,11 @@ final class SelectedMailbox implements FlagIndex.Reader {
     }
 
     @Override
-    public void flags(UidSet some, BiConsumer<Uid, String> visitor) {
-        messages(some, row -> visitor.accept(row.uid(), String.join(" ", row.flags())));
+    public void flags(UidSet some, FlagIndex.Visitor visitor) {
+        messages(
+                some,
+                row -> visitor.visit(
+                        row.uid(), String.join(" ", row.flags()), row.modSeq().value()));
     }
 
     /** Those of {@code some} that were received within a range; empty when reading them is cheaper. */
@@ -274,12 +279,15 @@ final class SelectedMailbox implements FlagIndex.Reader {
      * @param next the mailbox's next UID, which is above them all
      */
     void claimRecent(UidSet arrived, long next) {
-        if (!client.out.isRev2()) {
+        if (client.out.isRev2()) {
+            hasClaimed = true;
+        } else {
             long first = view.isReadOnly()
                     ? client.mail.firstRecent(client.account(), id())
                     : client.mail.claimRecent(client.account(), id(), next);
             if (first < next) {
                 recent = recent.or(arrived.within(first, next - 1));
+                hasClaimed = true;
             }
         }
     }
@@ -320,7 +328,7 @@ final class SelectedMailbox implements FlagIndex.Reader {
 
     /** Lets the other nodes know which messages this session was told of: when it selects the mailbox, and when it leaves. */
     void announce() {
-        if (!view.isReadOnly()) {
+        if (!view.isReadOnly() && hasClaimed) {
             client.mail.announced(client.account(), id(), info().uidNext());
         }
     }

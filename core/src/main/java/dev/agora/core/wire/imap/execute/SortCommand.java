@@ -7,6 +7,7 @@ import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.Uid;
+import dev.agora.core.model.UidNumbers;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.SortedRows;
 import dev.agora.core.wire.imap.command.ImapCommand;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /** SORT and THREAD (RFC 5256). */
 final class SortCommand {
@@ -53,7 +55,9 @@ final class SortCommand {
             // RFC 7162 §3.1.9.
             OptionalLong modSeq =
                     sort.key().has(SearchKey.ModSeq.class) ? mailbox.highestModSeq(found.get()) : OptionalLong.empty();
-            writer.sort(order.uids().map(uid -> number(new Uid(uid), sort.uid())), modSeq);
+            ToIntFunction<Uid> numbers =
+                    UidNumbers.of(mailbox.uids(), sort.uid() ? 0 : found.get().size());
+            writer.sort(order.uids().map(uid -> sort.uid() ? uid : numbers.applyAsInt(new Uid(uid))), modSeq);
             messages.ok(sort.tag(), "SORT");
         }
     }

@@ -4,6 +4,8 @@ import dev.agora.core.mail.ChangeCursor;
 import dev.agora.core.mail.MailboxChanges;
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.model.Position;
+import dev.agora.core.model.Uid;
+import dev.agora.core.model.UidNumbers;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Turns;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 
 /** Tells a client what changed in its selected mailbox, in a valid order for its message numbers (RFC 9051 §7). Confined to its connection. */
 final class Updates {
@@ -162,9 +165,13 @@ final class Updates {
         if (client.enabled.isQresync) {
             vanished("", update.expunged());
         } else {
-            for (int index = update.expunged().size(); index > 0; index--) {
-                client.out.untagged(update.numbered().numberOf(update.expunged().at(index)) + " EXPUNGE");
-            }
+            ToIntFunction<Uid> numbers =
+                    UidNumbers.of(update.numbered(), update.expunged().size());
+            update.expunged().descending().forEachRemaining((long uid) -> {
+                Turns.next();
+                client.out.untagged(numbers.applyAsInt(new Uid(uid)) + " EXPUNGE");
+                client.drainWhenLarge();
+            });
         }
         boolean hasFewerRecent = mailbox.forgetRecent(update.expunged());
         if (!update.arrived().isEmpty()) {
@@ -179,6 +186,7 @@ final class Updates {
                 update.changed().stream().mapToLong(row -> row.uid().value()).toArray());
         if (manner.withFlags) {
             for (MessageRow row : update.changed()) {
+                Turns.next();
                 flags(row, flagItems(manner.withUid, false));
                 client.drainWhenLarge();
             }
@@ -282,9 +290,14 @@ final class Updates {
             learn(row.flags());
         }
         if (items.contains(FetchItem.Simple.MODSEQ)) {
-            shownModSeq = Math.max(shownModSeq, row.modSeq().value());
+            shown(row.modSeq().value());
         }
         return fetches.fetch(mailbox.view().numberOf(row.uid()), row, mailbox.isRecent(row.uid()), items, content);
+    }
+
+    /** The client was told this MODSEQ of a message. */
+    void shown(long modSeq) {
+        shownModSeq = Math.max(shownModSeq, modSeq);
     }
 
     /** What a FETCH response about flags holds for this client; {@code silent} leaves the flags out (RFC 7162 §3.1.3). */
