@@ -1,13 +1,16 @@
 package dev.agora.core.runtime;
 
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 
 /**
  * Limits how many commands of users run at once, for each may hold some megabytes that nobody counts. An account always has a place for one command. Its further
@@ -19,13 +22,23 @@ public final class CommandPlaces {
     private final Places own;
     private final long shared;
 
-    /** The commands of each account that has any. This, the waiting commands and the count of all are guarded by this object. */
-    private final Map<Object, Integer> running = new HashMap<>();
+    /** The accounts that have commands. This, the further fields and those of the accounts are guarded by this object. */
+    private final Map<Object, Commands> accounts = new HashMap<>();
 
-    private final List<Waiting> waiting = new ArrayList<>();
-    private int allRunning;
+    /** The accounts with a waiting command: first the one that runs the fewest, then the one that has waited longest. */
+    private final NavigableSet<Commands> queue = new TreeSet<>(Comparator.<Commands>comparingInt(each -> each.running)
+            .thenComparingLong(each -> each.waiting.getFirst().number));
 
-    private record Waiting(Object account, Semaphore place) {}
+    private long sharedInUse;
+    private long arrivals;
+
+    /** Those of one account; changed only while it is not in the queue. */
+    private static final class Commands {
+        private final Deque<Waiting> waiting = new ArrayDeque<>(1);
+        private int running;
+    }
+
+    private record Waiting(long number, Semaphore place) {}
 
     /** The place of one command. */
     public interface Place extends AutoCloseable {
@@ -59,38 +72,45 @@ public final class CommandPlaces {
     }
 
     private Place awaitAdmission(Object account, Semaphore places) {
-        Waiting command = new Waiting(account, new Semaphore(0));
-        enter(command);
-        command.place.acquireUninterruptibly();
+        enter(account).acquireUninterruptibly();
         return () -> {
             leave(account);
             places.release();
         };
     }
 
-    private synchronized void enter(Waiting command) {
-        waiting.add(command);
+    private synchronized Semaphore enter(Object account) {
+        Waiting command = new Waiting(arrivals++, new Semaphore(0));
+        change(accounts.computeIfAbsent(account, _ -> new Commands()), own -> own.waiting.add(command));
         admit();
+        return command.place;
     }
 
     private synchronized void leave(Object account) {
-        running.computeIfPresent(account, (_, count) -> count == 1 ? null : count - 1);
-        allRunning--;
+        Commands commands = Objects.requireNonNull(accounts.get(account));
+        change(commands, own -> sharedInUse -= --own.running > 0 ? 1 : 0);
+        if (commands.running == 0 && commands.waiting.isEmpty()) {
+            accounts.remove(account);
+        }
         admit();
     }
 
-    /** The account that runs the fewest commands comes first. */
     private void admit() {
-        while (!waiting.isEmpty()) {
-            Waiting next =
-                    Collections.min(waiting, Comparator.comparingInt(each -> running.getOrDefault(each.account, 0)));
-            if (running.containsKey(next.account) && allRunning - running.size() >= shared) {
-                return;
-            }
-            waiting.remove(next);
-            running.merge(next.account, 1, Integer::sum);
-            allRunning++;
-            next.place.release();
+        while (!queue.isEmpty() && (queue.first().running == 0 || sharedInUse < shared)) {
+            change(queue.first(), next -> {
+                sharedInUse += next.running++ > 0 ? 1 : 0;
+                next.waiting.remove().place.release();
+            });
+        }
+    }
+
+    private void change(Commands commands, Consumer<Commands> change) {
+        if (!commands.waiting.isEmpty()) {
+            queue.remove(commands);
+        }
+        change.accept(commands);
+        if (!commands.waiting.isEmpty()) {
+            queue.add(commands);
         }
     }
 }

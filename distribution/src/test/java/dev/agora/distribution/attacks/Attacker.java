@@ -110,11 +110,16 @@ final class Attacker implements AutoCloseable {
         return "sent";
     }
 
+    /** A connection to the port of JMAP. */
+    LineConnection encrypted() throws IOException {
+        Site site = node().site();
+        return hold(LineConnection.encrypted(
+                new InetSocketAddress(site.address(), site.ports().jmap()), READ_LIMIT));
+    }
+
     /** Sends the head of an HTTP request with the account's password, and its body if it has one. Nothing of the answer is read. */
     LineConnection http(String head, String body) throws IOException {
-        Site site = node().site();
-        LineConnection connection = hold(LineConnection.encrypted(
-                new InetSocketAddress(site.address(), site.ports().jmap()), READ_LIMIT));
+        LineConnection connection = encrypted();
         String login = Base64.getEncoder()
                 .encodeToString((address + ":" + ProcessCluster.PASSWORD).getBytes(StandardCharsets.UTF_8));
         String rest = body.isEmpty()

@@ -3,6 +3,9 @@ package dev.agora.distribution.attacks;
 import static dev.agora.distribution.attacks.Attacker.UTF8;
 import static dev.agora.distribution.attacks.Attacker.joined;
 
+import dev.agora.distribution.LineConnection;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +15,7 @@ import java.util.function.IntFunction;
 /** Mail and requests that take long to read, so that others wait for a processor or for the search index (ADR 117). */
 final class TimeAttacks {
     private static final int AT_ONCE = 16;
+    private static final int CONNECTIONS = 50;
     private static final String MULTIPART = "MIME-Version: 1.0\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n";
 
     /** Accents in the wrong order, which normalization sorts by insertion. */
@@ -65,7 +69,23 @@ final class TimeAttacks {
             new Attack(
                     "empty-html",
                     "from anybody: 16 mails with 10 MB of HTML that shows nothing",
-                    TimeAttacks::emptyHtml));
+                    TimeAttacks::emptyHtml),
+            new Attack(
+                    "many-flags",
+                    "200 sessions search 32,768 messages for a flag that they name 1,000 times",
+                    TimeAttacks::manyFlags),
+            new Attack(
+                    "pipelined-http",
+                    "from anybody: 50 connections send 2,000 requests at a time",
+                    TimeAttacks::pipelinedHttp),
+            new Attack(
+                    "small-chunks",
+                    "from anybody: 50 connections send a body in chunks of one letter",
+                    TimeAttacks::smallChunks),
+            new Attack(
+                    "small-frames",
+                    "50 WebSockets send 9,000 texts of one letter at a time",
+                    TimeAttacks::smallFrames));
 
     private TimeAttacks() {}
 
@@ -179,5 +199,64 @@ final class TimeAttacks {
         String part = "--b\r\nContent-Type: text/html\r\n\r\n<a alt=\"" + "&zzzzzz".repeat(18_000) + "\">\r\n";
         String message = MULTIPART + part.repeat(80) + "--b--\r\n";
         attacker.strike(AT_ONCE, client -> attacker.deliver(message + client, 1));
+    }
+
+    private static void manyFlags(Attacker attacker) throws Exception {
+        attacker.append("\\Seen", "\r\nx", 0);
+        attacker.append("", "\r\ny", 14);
+        attacker.repeat(200, "SEARCH RETURN (COUNT)" + " SEEN".repeat(1_000));
+    }
+
+    private static void pipelinedHttp(Attacker attacker) throws Exception {
+        int requests = 2_000;
+        String request = "GET /x HTTP/1.1\r\nHost:a\r\n";
+        List<LineConnection> connections = new ArrayList<>();
+        while (connections.size() < CONNECTIONS) {
+            connections.add(attacker.encrypted());
+        }
+        attacker.strike(CONNECTIONS, Integer.MAX_VALUE, client -> {
+            connections.get(client).write((request + "\r\n").repeat(requests - 1) + request);
+            for (int answered = 0; answered < requests; ) {
+                answered += connections.get(client).read().isEmpty() ? 1 : 0;
+            }
+            return "ok";
+        });
+    }
+
+    private static void smallChunks(Attacker attacker) throws Exception {
+        String chunks = "1\r\nx\r\n".repeat(10_000) + "1\r\nx";
+        attacker.strike(CONNECTIONS, _ -> {
+            LineConnection connection = attacker.encrypted();
+            connection.write("POST /x HTTP/1.1\r\nHost:a\r\nTransfer-Encoding: chunked\r\n");
+            while (!Thread.interrupted()) {
+                connection.write(chunks);
+            }
+            return "unfinished";
+        });
+    }
+
+    /** Frames as in RFC 6455 §5.2, with a mask of zeros. The last is a ping with the end of the line, so its pong ends the answers. */
+    private static void smallFrames(Attacker attacker) throws Exception {
+        String frames = "\u0081\u0081\0\0\0\0x".repeat(9_000) + "\u0089\u0082\0\0\0\0";
+        List<LineConnection> sockets = new ArrayList<>();
+        while (sockets.size() < CONNECTIONS) {
+            LineConnection socket = attacker.http(
+                    "GET /jmap/ws HTTP/1.1\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
+                            + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Protocol: jmap",
+                    "");
+            String line = socket.read();
+            if (!line.contains(" 101 ")) {
+                throw new IOException("no WebSocket was opened: " + line);
+            }
+            while (!line.isEmpty()) {
+                line = socket.read();
+            }
+            sockets.add(socket);
+        }
+        attacker.strike(CONNECTIONS, Integer.MAX_VALUE, client -> {
+            sockets.get(client).write(frames);
+            var _ = sockets.get(client).read();
+            return "ok";
+        });
     }
 }

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.http;
 
+import dev.agora.core.runtime.Turns;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -32,6 +33,9 @@ import java.util.regex.Pattern;
  * differently. Confined to its connection.
  */
 final class HttpReader implements AutoCloseable {
+    /** An ordinary read has no more. */
+    private static final int FEW_CHUNKS = 32;
+
     private static final int LONGEST_LINE = 8 * 1024;
     private static final int MOST_HEADER_OCTETS = 32 * 1024;
 
@@ -75,6 +79,8 @@ final class HttpReader implements AutoCloseable {
     /** Reads bytes and hands on what they make. */
     void read(ByteBuffer bytes, Taker taker) {
         decoder.writeInbound(Unpooled.wrappedBuffer(bytes));
+        boolean hasEndedOne = false;
+        int taken = 0;
         while (taker.isOpen()) {
             if (decoder.inboundMessages().isEmpty() && parser.resumes()) {
                 decoder.writeInbound(Unpooled.EMPTY_BUFFER);
@@ -84,6 +90,12 @@ final class HttpReader implements AutoCloseable {
                 return;
             }
             try {
+                // One read can hold thousands of requests or chunks, and they need no login.
+                if ((hasEndedOne && next instanceof HttpMessage) || ++taken > FEW_CHUNKS) {
+                    Turns.takeFor("strangers");
+                    Turns.next();
+                }
+                hasEndedOne |= next instanceof LastHttpContent;
                 take(next, taker);
             } finally {
                 ReferenceCountUtil.release(next);

@@ -2,6 +2,7 @@ package dev.agora.core.wire.http;
 
 import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Turns;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -150,6 +151,9 @@ public final class WebSocket {
 
     private void read(ByteBuffer bytes) {
         for (int at = bytes.position(); at < bytes.limit() && !exchange.isEnded(); at += PIECE_OCTETS) {
+            if (at > bytes.position()) {
+                takeTurn();
+            }
             readPiece(bytes.slice(at, Math.min(PIECE_OCTETS, bytes.limit() - at)));
         }
     }
@@ -181,7 +185,16 @@ public final class WebSocket {
             } finally {
                 ReferenceCountUtil.release(frame);
             }
+            if (!codec.inboundMessages().isEmpty()) {
+                takeTurn();
+            }
         }
+    }
+
+    /** One read can hold thousands of frames. */
+    private void takeTurn() {
+        exchange.user().ifPresent(Turns::takeFor);
+        Turns.next();
     }
 
     private void take(WebSocketFrame frame) {

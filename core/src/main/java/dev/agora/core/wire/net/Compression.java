@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.zip.DataFormatException;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Compression implements AutoCloseable {
     private static final int PIECE_BYTES = 16 * 1024;
 
+    private static final int INPUT_SLICE_BYTES = 4 * 1024;
     private static final int SLICE_BYTES = 64 * 1024;
 
     /** A packer takes 256 KiB outside the heap. Those that connections keep may take a quarter of the heap's size. */
@@ -38,14 +40,23 @@ final class Compression implements AutoCloseable {
         this.places = places;
     }
 
-    /** Unpacks {@code bytes} and hands each piece on. @throws DataFormatException when they are not DEFLATE */
-    void inflate(byte[] bytes, Consumer<ByteBuffer> piece) throws DataFormatException {
-        inflater.setInput(bytes);
+    /** Unpacks {@code bytes} and hands each piece on, while {@code isWanted}: they may hold a thousand times as many. @throws DataFormatException when they are not DEFLATE */
+    void inflate(byte[] bytes, BooleanSupplier isWanted, Consumer<ByteBuffer> piece) throws DataFormatException {
         byte[] buffer = new byte[PIECE_BYTES];
-        int count = inflater.inflate(buffer);
-        while (count > 0) {
-            piece.accept(ByteBuffer.wrap(buffer, 0, count));
-            count = inflater.inflate(buffer);
+        // In slices, for blocks that hold nothing take time too.
+        for (int from = 0; from < bytes.length && isWanted.getAsBoolean(); from += INPUT_SLICE_BYTES) {
+            if (from > 0) {
+                Turns.next();
+            }
+            inflater.setInput(bytes, from, Math.min(INPUT_SLICE_BYTES, bytes.length - from));
+            int count = inflater.inflate(buffer);
+            while (count > 0 && isWanted.getAsBoolean()) {
+                piece.accept(ByteBuffer.wrap(buffer, 0, count));
+                count = inflater.inflate(buffer);
+                if (count > 0) {
+                    Turns.next();
+                }
+            }
         }
     }
 

@@ -253,7 +253,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
             return;
         }
         try {
-            compression.inflate(bytes, protocol::received);
+            compression.inflate(bytes, () -> !isClosing(), protocol::received);
         } catch (DataFormatException garbage) {
             log.debug("connection {} of {} is cut: what it sent is not DEFLATE, {}", id, peer(), garbage.getMessage());
             cut();

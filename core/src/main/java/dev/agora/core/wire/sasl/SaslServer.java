@@ -2,6 +2,7 @@ package dev.agora.core.wire.sasl;
 
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.wire.net.LineReader;
@@ -69,10 +70,13 @@ public final class SaslServer implements AutoCloseable {
     private static void answer(SaslDialogue dialogue, SocketChannel connection) throws IOException {
         LineReader reader = new LineReader(connection, LONGEST_LINE);
         Optional<String> line = reader.line();
+        Turns.takeFor(SaslServer.class);
         while (line.isPresent()) {
             Optional<String> answer = dialogue.answer(line.get());
             if (answer.isPresent()) {
                 LocalSocket.write(connection, answer.get() + "\n");
+            } else {
+                Turns.next(); // A flood of such lines would keep a processor for good.
             }
             line = reader.line();
         }

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.DataFormatException;
 import org.junit.jupiter.api.Test;
 
@@ -38,12 +39,25 @@ class CompressionTest {
             places.release();
             compression.deflate(ByteBuffer.wrap(text), packed::writeBytes);
 
-            compression.inflate(packed.toByteArray(), unpacked::put);
+            compression.inflate(packed.toByteArray(), () -> true, unpacked::put);
         }
 
         assertThat(unpacked.array())
                 .isEqualTo(
                         ByteBuffer.allocate(2 * text.length).put(text).put(text).array());
+    }
+
+    @Test
+    void unpacksNoMoreForAConnectionThatHasClosed() throws DataFormatException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        AtomicInteger pieces = new AtomicInteger();
+        try (Compression compression = new Compression(places)) {
+            compression.deflate(ByteBuffer.allocate(10_000_000), packed::writeBytes);
+
+            compression.inflate(packed.toByteArray(), () -> pieces.get() == 0, _ -> pieces.incrementAndGet());
+        }
+
+        assertThat(pieces).hasValue(1);
     }
 
     private static boolean remembers(Compression compression) {

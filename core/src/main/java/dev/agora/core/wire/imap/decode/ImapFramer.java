@@ -58,6 +58,9 @@ public final class ImapFramer {
     private boolean hasRoom = true;
     private boolean isBroken;
 
+    /** Whether the first line of the present command is that of an upload; known from its first literal on. */
+    private boolean isUpload;
+
     /** A framer at the beginning of a stream; what it holds of a command is taken from {@code allowance}. */
     public ImapFramer(FrameLimits limits, Allowance allowance) {
         this.limits = limits;
@@ -272,10 +275,13 @@ public final class ImapFramer {
         if (limits.messageBytes() == 0) {
             return false;
         }
+        if (lines.size() > 1) {
+            return isUpload;
+        }
         byte[] first = lines.getFirst().array();
-        // This runs for each literal, so it does not look at all of a long set.
         Matcher upload = UPLOAD.matcher(text(Arrays.copyOf(first, Math.min(first.length, limits.lineBytes()))));
-        return upload.matches() && (lines.size() > 1 || !upload.group(1).isEmpty());
+        isUpload = upload.matches();
+        return isUpload && !upload.group(1).isEmpty();
     }
 
     /** Drops the command. When a literal follows without leave, the stream cannot be followed and ends with {@code farewell}. */

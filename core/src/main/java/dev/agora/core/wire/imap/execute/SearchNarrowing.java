@@ -9,6 +9,7 @@ import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.search.FoundEmails;
 import dev.agora.core.search.TextHits;
 import dev.agora.core.search.Words;
@@ -26,10 +27,14 @@ final class SearchNarrowing {
     /** A walk along a thread, the list of dates, the log of changes or the index of flags may cost half of reading all messages, and a search may have thousands of keys. */
     private static final int MOST_WALKS = 4;
 
+    /** Ordinary searches have no more. Each flag is read anew, so a search with more takes turns. */
+    private static final int FEW_KEYS = 8;
+
     private final SelectedMailbox mailbox;
     private final TextHints hints;
     private final Instant now;
     private int walks;
+    private int keysSeen;
 
     /** {@code now} is in whole milliseconds, as dates of arrival are. */
     SearchNarrowing(SelectedMailbox mailbox, TextHints hints, Instant now) {
@@ -40,6 +45,9 @@ final class SearchNarrowing {
 
     /** Narrows some messages of the selected mailbox down. */
     SearchScope of(SearchKey key, UidSet among) {
+        if (++keysSeen > FEW_KEYS) {
+            Turns.next();
+        }
         return switch (key) {
             case SearchKey.All _ -> exactly(among);
             case SearchKey.And(var keys) -> ofAll(keys, among);
