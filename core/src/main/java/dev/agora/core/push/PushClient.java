@@ -124,7 +124,7 @@ public final class PushClient implements AutoCloseable {
         Semaphore ofHost =
                 underWay.of(String.valueOf(URI.create(subscription.url()).getRawAuthority()));
         if (!ofHost.tryAcquire()) {
-            throw new IOException(MOST_UNDER_WAY + " posts wait for that service already");
+            throw new BusyException();
         }
         try {
             HttpPost post = request(address, subscription, message);
@@ -193,5 +193,14 @@ public final class PushClient implements AutoCloseable {
     public void close() {
         isClosed = true;
         client.close(CloseMode.IMMEDIATE);
+    }
+
+    /** This node has too many posts under way, which says nothing of the way to the service. */
+    static final class BusyException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        BusyException() {
+            super(MOST_UNDER_WAY + " posts wait for that service already");
+        }
     }
 }

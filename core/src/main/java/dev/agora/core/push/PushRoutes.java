@@ -74,6 +74,8 @@ final class PushRoutes {
                 }
             }
             return client.post(address, subscription, message);
+        } catch (PushClient.BusyException here) {
+            throw here;
         } catch (IOException silent) {
             turn = (turn + 1) % nodes.size();
             throw silent;

@@ -47,8 +47,11 @@ public final class Deadline {
         });
         boolean isLate = !endsWithin(limit, thread);
         if (isLate) {
-            thread.interrupt();
-            abort.run();
+            try {
+                abort.run(); // First: a thread that is interrupted while it is given a pooled connection loses that.
+            } finally {
+                thread.interrupt();
+            }
         }
         try {
             return outcome.join(); // Also when the caller is interrupted: it must know how far the exchange came.

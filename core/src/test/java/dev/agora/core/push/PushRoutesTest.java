@@ -114,6 +114,24 @@ final class PushRoutesTest implements NodeRpc {
         }
     }
 
+    @Test
+    void takesItsOwnFullQueueForNoDeadRoute() throws IOException {
+        routes = new PushRoutes(open, members, this);
+        ofThree.set((_, _) -> FAILURE);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            String url = "https://localhost:" + silent.getLocalPort() + "/";
+            var posts = Stream.generate(() -> threads.submit(() -> post(url)))
+                    .limit(PushClient.MOST_UNDER_WAY + 1L)
+                    .toList();
+            await().atMost(Duration.ofMinutes(1)).until(() -> posts.stream().anyMatch(Future::isDone));
+
+            assertThatIOException().isThrownBy(() -> post(url)).isInstanceOf(PushClient.BusyException.class);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
     private void failHere(String url) {
         assertThatIOException().isThrownBy(() -> post(url)).withMessageContaining("push.allow");
     }

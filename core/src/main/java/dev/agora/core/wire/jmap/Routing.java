@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Workspace;
@@ -86,6 +87,9 @@ final class Routing {
                     there.equals(tooLarge()) && !requests.processor().writes(errand.request());
             return mayRepeat ? Answer.of(requests.lagging()) : there;
         } catch (IOException unanswered) {
+            if (unanswered.getCause() instanceof RpcException known && known.kind() == RpcException.Kind.NOT_SENT) {
+                return Answer.of(requests.lagging());
+            }
             // Libraries repeat a request after 503, which could send a mail twice.
             return Answer.of(RequestError.http(
                     requests.processor().writes(errand.request()) ? 504 : 503,
@@ -272,7 +276,7 @@ final class Routing {
                     .get(limit.toMillis(), TimeUnit.MILLISECONDS);
             return Json.read(answer);
         } catch (ExecutionException failed) {
-            throw new IOException(String.valueOf(failed.getCause()), failed);
+            throw new IOException(String.valueOf(failed.getCause()), failed.getCause());
         } catch (TimeoutException late) {
             throw new IOException("no answer within " + limit, late);
         } catch (InterruptedException interrupted) {

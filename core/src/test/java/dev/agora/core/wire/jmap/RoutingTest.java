@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.InProcessNodes;
+import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.WallClock;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -227,9 +229,21 @@ final class RoutingTest {
     }
 
     @Test
-    void invitesNoRepeatOfAWriteThatTheLeaderDidNotAnswer() throws IOException {
+    void invitesARepeatOfAWriteThatNeverLeftThisNode() throws IOException {
         follower.node.log.unapplied = 1;
         rpc.cut.add(LEADER);
+
+        assertThat(follower.post(create("One")).statusCode()).isEqualTo(503);
+    }
+
+    @Test
+    void invitesNoRepeatOfAWriteThatTheLeaderDidNotAnswer() throws IOException {
+        follower.node.log.unapplied = 1;
+        for (String method : List.of("jmap-hold", "jmap-answer")) {
+            rpc.of(LEADER).serve(method, (_, _) -> {
+                throw new RpcException(RpcException.Kind.UNKNOWN, "the connection broke", null);
+            });
+        }
 
         HttpResponse<byte[]> write = follower.post(create("One"));
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agora.core.mime.Address;
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.FieldValue;
 import dev.agora.core.mime.HeaderField;
@@ -203,7 +204,7 @@ final class EmailWriter {
     }
 
     private static JsonNode name(PartStructure part) {
-        String name = HeaderForm.normalized(part.fileName());
+        String name = DecodedText.whole(part.fileName()).strip(); // Not in NFC: a client compares it with what it sent.
         return name.isEmpty() ? NullNode.instance : new TextNode(name);
     }
 

@@ -92,14 +92,10 @@ public enum HeaderForm {
         return new String(octets.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    /** Text of a field as a reader sees it. */
+    /** Text of a field as a reader sees it: in NFC, without blanks around it. */
     public static String text(String octets) {
-        return normalized(DecodedText.ofHeader(octets));
-    }
-
-    /** Decoded text in NFC, without blanks around it. */
-    public static String normalized(String decoded) {
-        return LinearText.composed(DecodedText.whole(decoded)).strip();
+        return LinearText.composed(DecodedText.whole(DecodedText.ofHeader(octets)))
+                .strip();
     }
 
     /** Ids or URLs that have a character for each octet; JSON null when there are none. */
