@@ -19,6 +19,9 @@ public interface DeliveryService {
         return Optional.empty();
     }
 
+    /** Says that a sender or recipient was put off for lack of memory, so that it can be counted. */
+    default void putOff() {}
+
     /** Whether so many octets more would exceed a recipient's quota; false when the cluster cannot confirm that. */
     default boolean isFull(Recipient recipient, long octets) {
         return false;

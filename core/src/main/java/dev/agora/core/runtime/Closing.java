@@ -40,7 +40,7 @@ public final class Closing implements AutoCloseable {
             }
             Duration took = Duration.ofNanos(ticker.nanos() - begin);
             if (took.compareTo(SLOW) > 0) {
-                log.warn("{} took {} ms to close", part.name, took.toMillis());
+                log.info("{} took {} ms to close", part.name, took.toMillis());
             }
         }
     }

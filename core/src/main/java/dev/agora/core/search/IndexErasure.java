@@ -5,11 +5,11 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
-import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.row.StoredAccount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
-import org.apache.lucene.store.AlreadyClosedException;
 import org.apache.lucene.util.IORunnable;
 import org.apache.lucene.util.IOSupplier;
+import org.apache.lucene.util.ThreadInterruptedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -131,7 +131,9 @@ final class IndexErasure {
     private void attempt(IORunnable step) {
         try {
             step.run();
-        } catch (IOException | UncheckedIOException | UnavailableException | AlreadyClosedException failed) {
+        } catch (ClosedByInterruptException | ThreadInterruptedException stopping) {
+            log.debug("the node stops, and erases words of deleted mail after its next start", stopping);
+        } catch (IOException | UncheckedIOException | IllegalStateException | InternalError failed) {
             log.warn("words of deleted mail stay in the search index, it is tried again: {}", failed.toString());
             var _ = lane.after(failures.next() > 0 ? REST : REST_AFTER_FAILURES, this::begin);
         }

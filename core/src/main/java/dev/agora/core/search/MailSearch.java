@@ -22,6 +22,7 @@ import dev.agora.core.store.row.StoredEmail;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -316,7 +317,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private Duration restAfterFailure(Throwable thrown) {
         Throwable failed = Causes.unwrapped(thrown);
         switch (failed) {
-            case StoreClosedException _, ThreadInterruptedException _ ->
+            case StoreClosedException _, ThreadInterruptedException _, ClosedByInterruptException _ ->
                 log.debug("the search index stays behind: {}", failed.getMessage());
             // An InternalError is a bad sector of a mapped file.
             case IOException _,

@@ -12,6 +12,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Fetches one peer's blocks and failure counts, page by page. A failed page is requested again after a pause that
@@ -22,6 +23,9 @@ final class PeerReading {
     private static final Logger log = LoggerFactory.getLogger(PeerReading.class);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+
+    /** A node that starts gossips some seconds before it answers. */
+    private static final Duration WARNED_AT = FIRST_PAUSE.multipliedBy(16);
 
     private final NodeId peer;
     private final PeerWords words;
@@ -118,15 +122,16 @@ final class PeerReading {
     }
 
     private void failed(Throwable failure) {
-        if (!isFailing) {
-            isFailing = true;
-            log.warn(
-                    "node {} did not tell its blocks and counts of failures: {}; asked again every {} to {} s while it is live",
-                    peer,
-                    Causes.unwrapped(failure).toString(),
-                    FIRST_PAUSE.toSeconds(),
-                    LONGEST_PAUSE.toSeconds());
+        if (!isFailing || pause.equals(WARNED_AT)) {
+            log.atLevel(isFailing ? Level.WARN : Level.INFO)
+                    .log(
+                            "node {} did not tell its blocks and counts of failures: {}; asked again every {} to {} s while it is live",
+                            peer,
+                            Causes.unwrapped(failure).toString(),
+                            FIRST_PAUSE.toSeconds(),
+                            LONGEST_PAUSE.toSeconds());
         }
+        isFailing = true;
         isPausing = true;
         var _ = lane.after(pause, this::next);
         Duration twice = pause.multipliedBy(2);

@@ -88,6 +88,11 @@ public final class Deliveries implements DeliveryService {
     }
 
     @Override
+    public void putOff() {
+        counter(Outcome.UNAVAILABLE).increment();
+    }
+
+    @Override
     public Spool spool() {
         return delivery.spool();
     }

@@ -60,10 +60,16 @@ final class PeerMeters {
     }
 
     private double entriesBehind(NodeId node) {
-        long furthest = replicas().mapToLong(PeerMeters::applied).max().orElse(0);
+        // One that is down may have had entries that a recovery gave up. One that starts has not opened its store yet.
+        long furthest = sources.cluster().members().get().live().stream()
+                .filter(Member::hasReplica)
+                .mapToLong(PeerMeters::applied)
+                .max()
+                .orElse(0);
         return replicas()
-                .filter(member -> member.id().equals(node))
-                .mapToDouble(member -> furthest - applied(member))
+                .filter(member ->
+                        member.id().equals(node) && !(member.metadata().isStarting() && applied(member) == 0))
+                .mapToDouble(member -> Math.max(0, furthest - applied(member)))
                 .findFirst()
                 .orElse(Double.NaN);
     }

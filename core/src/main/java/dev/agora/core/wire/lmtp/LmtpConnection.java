@@ -65,7 +65,8 @@ final class LmtpConnection implements ConnectionHandler {
                 config.refuseOverQuota(),
                 delivery::spool,
                 delivery::noSpace,
-                Room.DELIVERIES.of(connection));
+                Room.DELIVERIES.of(connection),
+                delivery::putOff);
     }
 
     @Override

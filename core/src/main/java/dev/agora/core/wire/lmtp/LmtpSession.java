@@ -54,6 +54,7 @@ final class LmtpSession {
     private final Supplier<Spool> spools;
     private final Supplier<Optional<String>> refusal;
     private final Allowance room;
+    private final Runnable putOff;
     private final CommandLine line = new CommandLine();
     private final List<Recipient> recipients = new ArrayList<>();
     private String clientName = "";
@@ -68,20 +69,22 @@ final class LmtpSession {
     private int badCommands;
     private long transactions;
 
-    /** {@code refusal} says why there is no space for new mail, if so; {@code room} bounds the memory of a transaction. */
+    /** {@code refusal} says why there is no space for new mail, if so; {@code room} bounds the memory of a transaction, and {@code putOff} hears when it is short. */
     LmtpSession(
             String hostName,
             int maxMessageBytes,
             boolean refusesOverQuota,
             Supplier<Spool> spools,
             Supplier<Optional<String>> refusal,
-            Allowance room) {
+            Allowance room,
+            Runnable putOff) {
         this.hostName = hostName;
         this.maxMessageBytes = maxMessageBytes;
         this.refusesOverQuota = refusesOverQuota;
         this.spools = spools;
         this.refusal = refusal;
         this.room = room;
+        this.putOff = putOff;
     }
 
     String greeting() {
@@ -350,6 +353,7 @@ final class LmtpSession {
         boolean fits = room.take(octets);
         if (!fits) {
             var _ = room.take(-octets);
+            putOff.run();
             long times = shortages.next();
             if (times > 0) {
                 log.warn(

@@ -31,7 +31,7 @@ public final class LmtpFuzz {
 
     private static List<String> answers(List<ByteBuffer> pieces) {
         LmtpSession session = new LmtpSession(
-                "mx.example", MOST_OCTETS, false, LmtpFuzz::spool, Optional::empty, Allowance.UNBOUNDED);
+                "mx.example", MOST_OCTETS, false, LmtpFuzz::spool, Optional::empty, Allowance.UNBOUNDED, () -> {});
         List<String> answers = new ArrayList<>();
         for (ByteBuffer piece : pieces) {
             Optional<LmtpAction> action = session.next(piece, true);

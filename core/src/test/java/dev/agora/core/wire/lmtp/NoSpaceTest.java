@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NoSpaceTest {
     private Optional<String> noSpace = Optional.of("the disk of node 1 is short of space");
 
-    private final LmtpSession session =
-            new LmtpSession("mail.example", 1000, true, NoSpaceTest::noSpool, () -> noSpace, Allowance.UNBOUNDED);
+    private final AtomicInteger putOff = new AtomicInteger();
+
+    private final LmtpSession session = new LmtpSession(
+            "mail.example", 1000, true, NoSpaceTest::noSpool, () -> noSpace, Allowance.UNBOUNDED, () -> {});
 
     @Test
     void refusesMailBeforeItIsSentAndTakesItLater() {
@@ -50,16 +53,24 @@ class NoSpaceTest {
                 .last()
                 .asString()
                 .startsWith("452 4.3.1");
+        putOff.set(0);
         assertThat(greedy.resolved(found).text()).startsWith("452 4.3.1");
+        assertThat(putOff).hasValue(1);
         assertThat(room.taken()).isLessThanOrEqualTo(8 << 20);
 
         greedy.ended();
         assertThat(mail(greeted(room))).startsWith("250");
     }
 
-    private static LmtpSession greeted(Room room) {
+    private LmtpSession greeted(Room room) {
         LmtpSession fresh = new LmtpSession(
-                "mail.example", 1000, true, NoSpaceTest::noSpool, Optional::empty, room.of(new Object()));
+                "mail.example",
+                1000,
+                true,
+                NoSpaceTest::noSpool,
+                Optional::empty,
+                room.of(new Object()),
+                putOff::incrementAndGet);
         fresh.next(bytes("LHLO mta.example\r\n"), false);
         return fresh;
     }
@@ -74,7 +85,7 @@ class NoSpaceTest {
     @CsvSource({"false, OVER_QUOTA, 452 4.2.2", "true, OVER_QUOTA, 552 5.2.2", "true, NO_SPACE, 452 4.3.1"})
     void refusesForGoodOnlyOverQuotaAndByPolicy(boolean refuses, Reason reason, String code) {
         LmtpSession asked = new LmtpSession(
-                "mail.example", 1000, refuses, NoSpaceTest::noSpool, Optional::empty, Allowance.UNBOUNDED);
+                "mail.example", 1000, refuses, NoSpaceTest::noSpool, Optional::empty, Allowance.UNBOUNDED, () -> {});
 
         assertThat(asked.delivered(List.of(new WriteResult.Refused<>(reason, "full"))))
                 .isEqualTo(new Reply(code + " full\r\n"));
