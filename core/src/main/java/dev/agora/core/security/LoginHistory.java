@@ -15,7 +15,7 @@ final class LoginHistory {
     /** So many wrong passwords end a user's precedence. Else any user could keep the gate busy with guesses at their own password. */
     private static final int MOST_MISTAKES = 3;
 
-    /** So many logins of one address may wait before it is taken for a guesser. Its users then wait too, and nothing else befalls them. */
+    /** So many logins of one address may wait before it is taken for a guesser. Its users are then not answered from memory, but nobody is blocked. */
     private static final int MOST_UNDECIDED = 32;
 
     /** Where a login failed within the last hour, and none succeeded since; false where it was only told to try again. */
