@@ -158,6 +158,8 @@ final class AbsentReplicaTest extends OneImapNode {
 
     @Test
     void forgetsASessionThatEndsWhileTheReplicaIsAway() throws IOException {
+        deliver(); // A session that was the first to hear of a message reads the store as it ends.
+        ask(socket, "c NOOP", "NOOP completed\r\n");
         replica.leaveAfter(0);
 
         socket.close();
