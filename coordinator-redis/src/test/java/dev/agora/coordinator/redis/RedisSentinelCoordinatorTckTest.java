@@ -5,6 +5,7 @@ import dev.agora.spi.tck.CoordinatorTck;
 import dev.agora.spi.tck.KitMistake;
 import dev.agora.spi.tck.KitServer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -22,7 +23,8 @@ class RedisSentinelCoordinatorTckTest extends CoordinatorTck {
 
     @BeforeAll
     static void startServers() throws Exception {
-        watched = RedisWatched.start(1);
+        // The kit freezes all servers for a moment. A failover after that would break the next check.
+        watched = RedisWatched.start(1, Duration.ofMinutes(5));
         server = new RedisKitServer("127.0.0.1", watched.all(), port -> settings("redis://127.0.0.1:" + port));
         mistakes = new RedisMistakes(folder);
     }

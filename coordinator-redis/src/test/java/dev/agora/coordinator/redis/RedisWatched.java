@@ -25,6 +25,11 @@ final class RedisWatched implements AutoCloseable {
 
     /** Started, when each sentinel knows the replica and the others. {@code more} is added to the sentinels' configuration. */
     static RedisWatched start(int sentinels, String... more) {
+        return start(sentinels, Duration.ofMillis(600), more);
+    }
+
+    /** The same with sentinels that replace a primary only when it has been silent for {@code downAfter}. */
+    static RedisWatched start(int sentinels, Duration downAfter, String... more) {
         List<Integer> ports = Stream.generate(TestContext::freePort)
                 .distinct()
                 .limit(2L + sentinels)
@@ -39,7 +44,7 @@ final class RedisWatched implements AutoCloseable {
         int quorum = sentinels / 2 + 1;
         List<RedisProcess> watching = ports.stream()
                 .skip(2)
-                .map(port -> sentinel(home, port, primary.port(), quorum, more))
+                .map(port -> sentinel(home, port, primary.port(), quorum, downAfter, more))
                 .toList();
         RedisWatched watched = new RedisWatched(home, primary, replica, watching);
         if (more.length == 0) {
@@ -50,11 +55,12 @@ final class RedisWatched implements AutoCloseable {
         return watched;
     }
 
-    private static RedisProcess sentinel(ServerHome home, int port, int primary, int quorum, String... more) {
+    private static RedisProcess sentinel(
+            ServerHome home, int port, int primary, int quorum, Duration downAfter, String... more) {
         String config = String.join(
                         "\n",
                         "sentinel monitor mymaster 127.0.0.1 " + primary + " " + quorum,
-                        "sentinel down-after-milliseconds mymaster 600",
+                        "sentinel down-after-milliseconds mymaster " + downAfter.toMillis(),
                         "sentinel failover-timeout mymaster 4000",
                         String.join("\n", more))
                 + "\n";
