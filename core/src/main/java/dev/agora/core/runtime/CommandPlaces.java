@@ -88,7 +88,8 @@ public final class CommandPlaces {
 
     private synchronized void leave(Object account) {
         Commands commands = Objects.requireNonNull(accounts.get(account));
-        change(commands, own -> sharedInUse -= --own.running > 0 ? 1 : 0);
+        sharedInUse -= commands.running > 1 ? 1 : 0;
+        change(commands, own -> own.running--);
         if (commands.running == 0 && commands.waiting.isEmpty()) {
             accounts.remove(account);
         }
@@ -98,7 +99,8 @@ public final class CommandPlaces {
     private void admit() {
         while (!queue.isEmpty() && (queue.first().running == 0 || sharedInUse < shared)) {
             change(queue.first(), next -> {
-                sharedInUse += next.running++ > 0 ? 1 : 0;
+                sharedInUse += next.running > 0 ? 1 : 0;
+                next.running++;
                 next.waiting.remove().place.release();
             });
         }
